@@ -24,7 +24,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
-	"github.com/raftdiag/raftdiag/internal/input/nodenames"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
@@ -267,13 +266,10 @@ func (l *Logs) addInputs(r *model.Report, o Options) *model.Report {
 	l.withdrawBadGuess(r)
 	l.withdrawMixedGroups(r)
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
-	nameWriters(r)
+	nameWriters(r, l.Timelines.Names)
 	r.Notes, r.RoutineNotes = append(r.Notes, l.Notes...), append(r.RoutineNotes, l.RoutineNotes...)
 	r.UnreadNotes = append(r.UnreadNotes, l.UnreadNotes...)
 	r.Notes = append(r.Notes, l.testNotes(l.Test(o.Test))...)
-	if names := l.Timelines.Names; len(names) > 0 {
-		nodenames.Restorer(names).Report(r)
-	}
 
 	if slices.ContainsFunc(l.Inputs, func(in model.Input) bool {
 		return in.Format == "events" && phrase.ParseTime(in.First).Year() == 1970
@@ -373,7 +369,7 @@ func (l *Logs) checkGroups(wanted []string) error {
 
 // nameWriters labels each input with the name that the groups use for its node, such as an etcd member's name instead of its
 // ID.
-func nameWriters(r *model.Report) {
+func nameWriters(r *model.Report, names model.NodeNames) {
 	writers := map[string]string{}
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
@@ -388,8 +384,11 @@ func nameWriters(r *model.Report) {
 	}
 
 	for i := range r.Inputs {
-		if w := writers[r.Inputs[i].Source]; w != "" {
-			r.Inputs[i].Node = &w
+		in := &r.Inputs[i]
+		if w := writers[in.Source]; w != "" {
+			in.Node = &w
+		} else if in.Node != nil { // the reader knows only its ID
+			in.Node = new(cmp.Or(names[*in.Node], *in.Node))
 		}
 	}
 }

@@ -22,23 +22,21 @@ func listEvents(t *timeline.Timeline, links []timeline.Link, g *model.Group, f t
 	for _, l := range t.Lanes {
 		isSelected := f.From == 0 && f.To == 0 || l.Node == f.From || l.Node == f.To
 		if isSelected {
-			all = slices.Concat(all, listLifeEvents(l), listElections(l, hasLeader), listConfigs(l), listErrors(l))
+			all = slices.Concat(all, listLifeEvents(t, l), listElections(t, l, hasLeader), listConfigs(t, l), listErrors(t, l))
 		}
 	}
-	all = slices.Concat(all, listLosses(links, g))
+	all = slices.Concat(all, listLosses(t, links, g))
 
 	for i := range all {
-		s := &all[i]
-		s.Node, s.Says = t.Names.Replace(s.Node), t.Names.Replace(s.Says)
-		s.Event.Group = t.Group
+		all[i].Event.Group = t.Group
 	}
 	return all
 }
 
 // say returns the event at a position of a lane, as one occurrence.
-func say(at timeline.Proof, mood model.Mood, format string, args ...any) model.Saying {
+func say(t *timeline.Timeline, at timeline.Proof, mood model.Mood, format string, args ...any) model.Saying {
 	e := at.Lane.Event(at.I)
-	return model.Saying{Node: at.Lane.Node.String(), Says: fmt.Sprintf(format, args...), Mood: mood, Times: 1, Event: &e, Until: e.Time}
+	return model.Saying{Node: t.NodeName(at.Lane.Node), Says: fmt.Sprintf(format, args...), Mood: mood, Times: 1, Event: &e, Until: e.Time}
 }
 
 // repeat adds a later occurrence to s.
@@ -62,10 +60,10 @@ func withReason(says string, e *model.Event) string {
 }
 
 // listLifeEvents returns the starts and exits of a node, what a test did to it, and the snapshots that replaced its state.
-func listLifeEvents(l *timeline.Lane) (list []model.Saying) {
+func listLifeEvents(t *timeline.Timeline, l *timeline.Lane) (list []model.Saying) {
 	for _, kind := range []model.Kind{model.Booted, model.Stopped, model.Panicked, model.Injected, model.SnapshotInstalled} {
 		for _, at := range listAll(l, kind) {
-			s := say(at, model.Routine, "")
+			s := say(t, at, model.Routine, "")
 			switch e := s.Event; kind {
 			case model.Booted:
 				s.Says = "starts"
@@ -89,7 +87,7 @@ func listLifeEvents(l *timeline.Lane) (list []model.Saying) {
 
 // listElections returns when a node campaigned, became the leader and stepped down. Campaigns are one event until the node follows
 // a leader.
-func listElections(l *timeline.Lane, hasLeader map[model.Term]bool) (list []model.Saying) {
+func listElections(t *timeline.Timeline, l *timeline.Lane, hasLeader map[model.Term]bool) (list []model.Saying) {
 	var before timeline.RoleStep
 	var first, last model.Term // of the campaigns that the newest event counts
 	isCampaigning := false
@@ -102,7 +100,7 @@ func listElections(l *timeline.Lane, hasLeader map[model.Term]bool) (list []mode
 		case r.Role == before.Role && r.Term == before.Term: // only the known leader has changed
 		case isCandidate && !isCampaigning:
 			first, last = r.Term, r.Term
-			list = append(list, say(at, model.Routine, "campaigns in term %d", r.Term))
+			list = append(list, say(t, at, model.Routine, "campaigns in term %d", r.Term))
 			if r.Role == model.PreCandidate {
 				first++
 				list[len(list)-1].Says = fmt.Sprintf("starts a pre-vote for term %d", first)
@@ -112,12 +110,12 @@ func listElections(l *timeline.Lane, hasLeader map[model.Term]bool) (list []mode
 			list[len(list)-1].Says = fmt.Sprintf("campaigns in term %d", r.Term)
 		case r.Role == model.Candidate && r.Term > last:
 			last = r.Term
-			repeat(&list[len(list)-1], say(at, model.Routine, ""))
+			repeat(&list[len(list)-1], say(t, at, model.Routine, ""))
 			list[len(list)-1].Says = fmt.Sprintf("campaigns in terms %d to %d", first, last)
 		case r.Role == model.Leader:
-			list = append(list, say(at, model.Ruling, "is the leader in term %d", r.Term))
+			list = append(list, say(t, at, model.Ruling, "is the leader in term %d", r.Term))
 		case before.Role == model.Leader && r.Role == model.Follower && !l.RestartBetween(int(before.At), int(r.At)+1):
-			list = append(list, say(at, model.Routine, "steps down, and is a follower in term %d", r.Term))
+			list = append(list, say(t, at, model.Routine, "steps down, and is a follower in term %d", r.Term))
 		}
 
 		isCampaigning = isCandidate || isCampaigning && r.Role == model.Follower && !hasLeader[r.Term]
@@ -127,14 +125,14 @@ func listElections(l *timeline.Lane, hasLeader map[model.Term]bool) (list []mode
 }
 
 // listConfigs returns the changes of a node's membership after it first saw a leader. Those before replay the bootstrap.
-func listConfigs(l *timeline.Lane) (list []model.Saying) {
+func listConfigs(t *timeline.Timeline, l *timeline.Lane) (list []model.Saying) {
 	roles := l.Roles()
 	first := slices.IndexFunc(roles, func(r timeline.RoleStep) bool { return r.Lead != 0 || r.Role == model.Leader })
 
 	before := ""
 	for _, at := range listAll(l, model.ConfigChanged) {
-		s := say(at, model.Routine, "")
-		now := s.Event.Config.String()
+		s := say(t, at, model.Routine, "")
+		now := s.Event.Config.Describe(t)
 		if first >= 0 && at.I > int(roles[first].At) && now != before {
 			s.Says = "has " + now
 			list = append(list, s)
@@ -162,11 +160,11 @@ var errorKinds = []struct {
 }
 
 // listErrors returns one event for each kind of error of a node and each peer, with the reason of the first.
-func listErrors(l *timeline.Lane) (list []model.Saying) {
+func listErrors(t *timeline.Timeline, l *timeline.Lane) (list []model.Saying) {
 	for _, k := range errorKinds {
 		byPeer := map[model.NodeID]int{}
 		for _, at := range listAll(l, k.kind) {
-			s := say(at, model.Ailing, "%s", k.says)
+			s := say(t, at, model.Ailing, "%s", k.says)
 			s.Longest = s.Event.Duration
 
 			var peer model.NodeID
@@ -179,7 +177,7 @@ func listErrors(l *timeline.Lane) (list []model.Saying) {
 			}
 
 			if peer != 0 {
-				s.Says += " to " + phrase.NodeID(peer)
+				s.Says += " to " + phrase.NodeID(t, peer)
 			}
 			s.Says = withReason(s.Says, s.Event)
 			byPeer[peer] = len(list)
@@ -190,16 +188,16 @@ func listErrors(l *timeline.Lane) (list []model.Saying) {
 }
 
 // listLosses returns one event for each pair of nodes between which messages are lost. The links are sorted by their nodes.
-func listLosses(links []timeline.Link, g *model.Group) (list []model.Saying) {
+func listLosses(t *timeline.Timeline, links []timeline.Link, g *model.Group) (list []model.Saying) {
 	var before timeline.Channel
 	for _, l := range links {
 		if !l.FirstLoss.OK() {
 			continue
 		}
 
-		s := say(l.FirstLoss, model.Ailing, "%s to %s is lost", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
+		s := say(t, l.FirstLoss, model.Ailing, "%s to %s is lost", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(t, l.To))
 		if l.Lost == 0 {
-			s.Says = fmt.Sprintf("%s to %s is not sent", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
+			s.Says = fmt.Sprintf("%s to %s is not sent", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(t, l.To))
 		}
 		s.Times, s.Until = l.Lost+l.NotSent, l.LastLoss.Lane.StampNear(l.LastLoss.I)
 
@@ -212,7 +210,7 @@ func listLosses(links []timeline.Link, g *model.Group) (list []model.Saying) {
 		if s.Event.Time < last.Event.Time {
 			last.Event = s.Event
 		}
-		last.Says = "a message to " + phrase.NodeID(l.To) + " is lost"
+		last.Says = "a message to " + phrase.NodeID(t, l.To) + " is lost"
 		repeat(last, s)
 	}
 	return list

@@ -24,7 +24,7 @@ func describeTimes(t *timeline.Timeline, g *model.Group, w *timeline.Write) *seq
 	}
 
 	hexIDs := screen.HexIDs(g)
-	name := func(id model.NodeID) string { return hexIDs.Replace(t.Names.Replace(id.String())) }
+	name := func(id model.NodeID) string { return hexIDs.Replace(t.NodeName(id)) }
 	return sequence.NewTimes(uint64(t.Logged(w.Index)), latency.Reconcile(w, g), name, w.Resolution)
 }
 

@@ -35,9 +35,7 @@ func (l *Logs) Messages(r *model.Report) {
 		}
 		t := lives[len(lives)-1]
 		for p := range window(t.Passages(t.Around(begins, rowsAround)), begins) {
-			m := row(&p)
-			m.From, m.To = t.Names.Replace(m.From), t.Names.Replace(m.To)
-			g.Messages = append(g.Messages, m)
+			g.Messages = append(g.Messages, row(t, &p))
 		}
 	})
 }
@@ -99,13 +97,13 @@ func at(p *model.Passage) model.Stamp {
 	return p.Received.Time
 }
 
-func row(p *model.Passage) model.MessageRow {
+func row(names model.Namer, p *model.Passage) model.MessageRow {
 	e := p.Sent
 	if e == nil {
 		e = p.Received
 	}
 
-	out := model.MessageRow{Type: e.Type.String(), From: e.From.String(), To: e.To.String(), Fate: p.Fate}
+	out := model.MessageRow{Type: e.Type.String(), From: names.NodeName(e.From), To: names.NodeName(e.To), Fate: p.Fate}
 	if e.Has(model.HasTerm) {
 		out.Term = new(uint64(e.Term))
 	}

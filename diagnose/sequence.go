@@ -117,7 +117,7 @@ func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
 	}
 
 	leader := x.Tenure.Leader
-	e := &sequence.Entry{Index: uint64(t.Logged(x.Index)), Leader: t.Names.Replace(leader.String()),
+	e := &sequence.Entry{Index: uint64(t.Logged(x.Index)), Leader: t.NodeName(leader),
 		Start: event(x.Start), Committed: event(x.Committed), Times: describeTimes(t, d.group, d.findWrite(x))}
 	for _, l := range x.Links {
 		ends := [2]model.NodeID{leader, l.Node}
@@ -125,7 +125,7 @@ func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
 			d.skews[ends] = findSkew(t, leader, l.Node)
 		}
 
-		link := sequence.Link{Node: t.Names.Replace(l.Node.String()), IsRejected: l.IsRejected, Skew: d.skews[ends]}
+		link := sequence.Link{Node: t.NodeName(l.Node), IsRejected: l.IsRejected, Skew: d.skews[ends]}
 		for k := range link.Lines {
 			g := timeline.Sent + timeline.Gate(k)
 			link.Lines[k], link.Ends[k], link.Counts[k] = event(l.Lines[g]), event(l.Ends[g]), l.Counts[g]

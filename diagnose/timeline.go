@@ -54,7 +54,7 @@ func nameLinks(links []timeline.Link, t *timeline.Timeline) (named []report.Link
 		if id == 0 {
 			return "?"
 		}
-		return t.Names.Replace(id.String())
+		return t.NodeName(id)
 	}
 
 	for _, l := range links {

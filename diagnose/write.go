@@ -116,7 +116,7 @@ func findLife(lives []*timeline.Timeline, e *model.Episode) *timeline.Timeline {
 }
 
 func isTenureOf(e *model.Episode, ten *timeline.Tenure, names model.NodeNames) bool {
-	return e.Term != nil && *e.Term == uint64(ten.Term) && e.Leader != nil && *e.Leader == names.Replace(ten.Leader.String())
+	return e.Term != nil && *e.Term == uint64(ten.Term) && e.Leader != nil && *e.Leader == names.NodeName(ten.Leader)
 }
 
 func outcomeOf(e *model.Episode, a *model.Answer) report.WriteOutcome {

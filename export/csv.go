@@ -85,7 +85,6 @@ func CSV(w io.Writer, r *Run) error {
 		}
 
 		for p := range t.Messages {
-			p.Why = t.Names.Replace(p.Why)
 			if !put(messageRow(t.Group, &p, nodeName)) {
 				break
 			}

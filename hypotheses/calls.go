@@ -5,6 +5,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,15 +17,15 @@ type callResults struct {
 }
 
 // checkCalls returns the results by the name of the cluster. t may be nil.
-func checkCalls(t *calltrace.Trace) map[string]*callResults {
+func checkCalls(t *calltrace.Trace, names model.NodeNames) map[string]*callResults {
 	if t == nil {
 		return nil
 	}
-	results := checkWindow(t)
+	results := checkWindow(t, names)
 
 	// A mistake that is made once, such as a dropped snapshot, shows only in the window in which the stall began.
 	for _, window := range t.OtherWindows() {
-		others := checkWindow(window)
+		others := checkWindow(window, names)
 		for _, c := range window.Clusters {
 			for _, r := range results {
 				if other := others[c.Name]; other != nil && r.rules.Continues(c) {
@@ -37,8 +38,8 @@ func checkCalls(t *calltrace.Trace) map[string]*callResults {
 }
 
 // checkWindow gives each call to both of its judges in one pass.
-func checkWindow(t *calltrace.Trace) map[string]*callResults {
-	var rules contract.Checker
+func checkWindow(t *calltrace.Trace, names model.NodeNames) map[string]*callResults {
+	rules := contract.Checker{Names: names}
 	probes := follow.NewChecker(t.Clusters)
 	for c, rec := range t.CallsAndRecords() {
 		if rec != nil {

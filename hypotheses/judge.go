@@ -100,11 +100,13 @@ type Options struct {
 
 	// Calls are the calls into a library from which groups were derived. Package diagnose sets it; it may be nil.
 	Calls *calltrace.Trace
+
+	names model.NodeNames // of the timelines that are judged
 }
 
 // forChecks returns the options that the judges need.
 func (o Options) forChecks() check.Options {
-	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
+	return check.Options{Names: o.names, Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
@@ -132,6 +134,7 @@ const MostNodes = 500
 // Alone evaluates each group by its messages and states: the part of Judge that can be distributed. atLeast is a lower bound
 // on the cluster's number of groups; above [model.MostWhole], healthy groups may be shortened.
 func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
+	o.names = t.Names
 	names := t.Groups()
 	if o.Groups != nil {
 		names = slices.DeleteFunc(slices.Clone(names), func(n string) bool { return !slices.Contains(o.Groups, n) })
@@ -144,7 +147,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 	groups := make([]model.Group, len(names))
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > model.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
-	calls := checkCalls(o.Calls)
+	calls := checkCalls(o.Calls, t.Names)
 	laterUnsafe := judgeUncut(o)
 	checks := o.forChecks()
 	checks.Speakers = t.Speakers()
@@ -175,7 +178,9 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 			preferLaterViolation(&groups[i], t, o)
 		}
 
-		nameNodes(&groups[i], t.Names)
+		if len(t.Names) > 0 {
+			sortByName(&groups[i])
+		}
 		if g, ok := laterUnsafe[names[i]]; ok && groups[i].Verdict != model.Unsafe {
 			groups[i] = g
 		}
@@ -189,6 +194,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 // Conclude builds the report from the groups that [Alone] returned, sorted by name. It adds the evidence that spans groups:
 // server logs, status outputs, stored data and unrecognised lines. It does not need the lanes of t.
 func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Report {
+	o.names = t.Names
 	ends, latencies := check.Endings{}, listLatencies(groups)
 	groups, histories := mergeServerLogs(groups, ends, t.Speakers(), o)
 	groups = mergeStatuses(groups, t.Answers(), o)

@@ -59,9 +59,7 @@ func LimitLatency(g *model.Group, logged string, all *timeline.Timelines, since,
 
 	g.Latency = nil
 	all.Visit(logged, func(lives []*timeline.Timeline) {
-		measured := model.Group{Latency: latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until})}
-		nameNodes(&measured, all.Names)
-		restoreLatency(g, measured.Latency)
+		restoreLatency(g, latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until}))
 	})
 }
 

@@ -4,17 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/internal/input/nodenames"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// nameNodes replaces hashed IDs by their names, and sorts the lists that were in the order of the hashes.
-func nameNodes(g *model.Group, names model.NodeNames) {
-	if len(names) == 0 {
-		return
-	}
-
-	nodenames.Restorer(names).Group(g)
+// sortByName sorts the lists of a group whose nodes have names. The judges list nodes by their IDs, which then are hashes.
+func sortByName(g *model.Group) {
 	slices.Sort(g.Voters)
 	slices.SortFunc(g.Nodes, func(a, b model.NodeState) int { return cmp.Compare(a.Node, b.Node) })
 	slices.SortFunc(g.Members, func(a, b model.MemberState) int { return cmp.Compare(a.Name, b.Name) })

@@ -95,7 +95,10 @@ type Config struct {
 }
 
 // String prints the configuration as etcd raft does: voters=(1 2 3).
-func (c *Config) String() string {
+func (c *Config) String() string { return c.Describe(NodeNames(nil)) }
+
+// Describe is String with the names of the nodes.
+func (c *Config) Describe(names Namer) string {
 	if c == nil {
 		return "voters=?"
 	}
@@ -106,7 +109,7 @@ func (c *Config) String() string {
 			if i > 0 {
 				b.WriteByte(' ')
 			}
-			b.WriteString(n.String())
+			b.WriteString(names.NodeName(n))
 		}
 		return "(" + b.String() + ")"
 	}
@@ -706,6 +709,17 @@ type NodeNames map[string]string
 
 // Add adds a name under its hash.
 func (n NodeNames) Add(name string) { n[HashName(name).String()] = name }
+
+// NodeName returns the name of a node, or its ID if it has none.
+func (n NodeNames) NodeName(id NodeID) string {
+	number := id.String()
+	return cmp.Or(n[number], number)
+}
+
+// A Namer knows what reports call each node. [NodeID.String] would print the hash of a name.
+type Namer interface {
+	NodeName(NodeID) string
+}
 
 var wholeNumber = regexp.MustCompile(`\b\d+\b`)
 

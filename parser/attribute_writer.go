@@ -80,6 +80,8 @@ type identity struct {
 	noted bool         // noteGroup has been called
 	toAll bool         // all received messages agree on to
 
+	selfName string // as notes print self
+
 	// states means that role and now are valid, rows that last is.
 	states, rows bool
 	role         model.Role
@@ -261,6 +263,20 @@ func (id *identity) noteWriter(e *model.Event) {
 	}
 }
 
+// nameIn returns the name that an event has for a node, or else its ID.
+func nameIn(e *model.Event, node model.NodeID) string {
+	names := model.NodeNames{}
+	if e.Writer != "" {
+		names.Add(e.Writer)
+	}
+	if e.Trace.Names != nil {
+		for _, name := range *e.Trace.Names {
+			names.Add(name)
+		}
+	}
+	return names.NodeName(node)
+}
+
 // learn updates the identity from one of its events.
 func (id *identity) learn(e *model.Event) {
 	var self model.NodeID
@@ -308,7 +324,7 @@ func (id *identity) learn(e *model.Event) {
 	}
 
 	if id.self == 0 {
-		id.self = self
+		id.self, id.selfName = self, nameIn(e, self)
 		id.detectMerged()
 		return
 	}

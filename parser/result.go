@@ -388,9 +388,9 @@ func (r *Result) addNotes(s *source, in model.Input) {
 			if by != 0 && by != id.self && !isReplicaNumber && !isNamed {
 				if how == "label" {
 					add("%s indicates node %s, but its messages are sent as node %s; the label takes precedence "+
-						"(hint: check that it is on the right file)", what, by, id.self)
+						"(hint: check that it is on the right file)", what, by, id.selfName)
 				} else {
-					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, id.self)
+					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, id.selfName)
 				}
 			}
 		}

@@ -50,16 +50,14 @@ type ExchangeInput struct {
 // NewExchangePath describes an exchange.
 func NewExchangePath(in ExchangeInput) *ExchangePath {
 	x := in.Exchange
-	path := &ExchangePath{Title: in.Names.Replace(in.describeOutcome()), Resolution: in.Resolution}
+	path := &ExchangePath{Title: in.describeOutcome(), Resolution: in.Resolution}
 	for _, p := range []*model.Passage{x.Request, x.Response} {
 		if p != nil {
 			path.Messages = append(path.Messages, in.describeMessage(p))
 		}
 	}
 
-	for _, note := range in.listNotes() {
-		path.Notes = append(path.Notes, in.Names.Replace(note))
-	}
+	path.Notes = in.listNotes()
 	return path
 }
 
@@ -68,7 +66,7 @@ func (in *ExchangeInput) describeOutcome() string {
 	first := cmp.Or(x.Request, x.Response)
 	e := sendOrReceive(first)
 	message := answer.NameLine(in.Group, e.Type, e.OfSnapshot)
-	text := fmt.Sprintf("%s from %s to %s: %s.", message, nameEnd(e.From), nameEnd(e.To), nameFate(first))
+	text := fmt.Sprintf("%s from %s to %s: %s.", message, in.nameEnd(e.From), in.nameEnd(e.To), nameFate(first))
 
 	isRequest := !e.Type.IsResponse() && e.Type.IsNetwork()
 	switch {
@@ -84,11 +82,11 @@ func (in *ExchangeInput) describeOutcome() string {
 	return text
 }
 
-func nameEnd(id model.NodeID) string {
+func (in *ExchangeInput) nameEnd(id model.NodeID) string {
 	if id == 0 {
 		return "an unnamed node"
 	}
-	return phrase.NodeID(id)
+	return phrase.NodeID(in.Names, id)
 }
 
 func nameFate(p *model.Passage) string {
@@ -105,11 +103,11 @@ func (in *ExchangeInput) describeMessage(p *model.Passage) ExchangeMessage {
 	if p.Ambiguous && why == "" {
 		why = "equal messages on this link may be mistaken for it"
 	}
-	m := ExchangeMessage{Header: in.Names.Replace(describeHeader(e, in.Group)), Fate: p.Fate, Why: in.Names.Replace(why)}
+	m := ExchangeMessage{Header: describeHeader(e, in.Group, in.Names), Fate: p.Fate, Why: why}
 
 	add := func(verb string, e *model.Event) {
 		if e != nil {
-			m.Lines = append(m.Lines, ExchangeLine{Says: in.Names.Replace(verb + " by " + phrase.NodeID(e.Node)), Time: e.Time,
+			m.Lines = append(m.Lines, ExchangeLine{Says: verb + " by " + phrase.NodeID(in.Names, e.Node), Time: e.Time,
 				Quote: screen.QuoteIn(in.Group, in.Quote(e.Pos), ""), IsSelected: e.Pos == in.Selected})
 		}
 	}
@@ -128,7 +126,7 @@ func (in *ExchangeInput) listNotes() (notes []string) {
 	}
 
 	e := sendOrReceive(x.Request)
-	if text := in.describeTimes(nameEnd(e.To)); text != "" {
+	if text := in.describeTimes(in.nameEnd(e.To)); text != "" {
 		notes = append(notes, text)
 	}
 	if e.Type == model.MsgApp && e.Has(model.HasIndex) && e.Entries > 0 {

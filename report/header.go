@@ -9,12 +9,12 @@ import (
 
 // describeHeader formats the fields of a message that its line prints: "1->2 MsgApp term=2 prev_index=4 prev_term=2 entries=1".
 // g gives the name of its type, and may be nil.
-func describeHeader(e *model.Event, g *model.Group) string {
+func describeHeader(e *model.Event, g *model.Group, names model.Namer) string {
 	node := func(has model.Field, id model.NodeID) string {
 		if !e.Has(has) {
 			return "?"
 		}
-		return id.String()
+		return names.NodeName(id)
 	}
 	words := []string{node(model.HasFrom, e.From) + "->" + node(model.HasTo, e.To), answer.NameLine(g, e.Type, e.OfSnapshot)}
 

@@ -181,7 +181,7 @@ func (p *page) messageWidth(list []model.Passage, g *model.Group) int {
 	n := 0
 	for i := range list {
 		if e := sendOrReceive(&list[i]); e != nil {
-			if w := lipgloss.Width(p.displayText(describeHeader(e, g))); w <= most {
+			if w := lipgloss.Width(p.displayText(describeHeader(e, g, p.names))); w <= most {
 				n = max(n, w)
 			}
 		}
@@ -212,7 +212,7 @@ func (p *page) writePassage(x *model.Passage, g *model.Group, messages int, day 
 	}
 
 	line := []span{}
-	text := p.displayText(describeHeader(e, g))
+	text := p.displayText(describeHeader(e, g, p.names))
 	fits := lipgloss.Width(text) <= p.width-20
 	if fits {
 		line = append(line, span{text: text, tone: message, keep: true})

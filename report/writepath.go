@@ -134,17 +134,17 @@ func NewWritePath(t *model.Transcript, stall *model.Episode, outcome WriteOutcom
 	leaders := w.chooseLeaders(x.Leaders, stall, t.Names)
 	current := ""
 	if len(leaders) > 0 {
-		current = t.Names.Replace(leaders[len(leaders)-1].Leader.String())
+		current = t.Names.NodeName(leaders[len(leaders)-1].Leader)
 	}
 	if stall != nil && stall.Leader != nil {
-		current = t.Names.Replace(*stall.Leader)
+		current = *stall.Leader
 	}
 
 	for i := range x.Nodes {
 		n := newWriteNode(&x.Nodes[i], leaders, outcome == WriteReplaced)
-		n.Name = t.Names.Replace(x.Nodes[i].Node.String())
+		n.Name = t.Names.NodeName(x.Nodes[i].Node)
 		n.IsLeader = n.Name == current
-		if place := findPlace(stall, n.Name, t.Names); place != nil && !n.IsLeader {
+		if place := findPlace(stall, n.Name); place != nil && !n.IsLeader {
 			n.adopt(place, outcome)
 		}
 		if n.Stop != nil {
@@ -186,7 +186,7 @@ func (w *WritePath) chooseLeaders(all []model.ProposalPath, stall *model.Episode
 			w.Earlier++
 		}
 		first = k
-		w.Leader, w.Term, w.Appended = names.Replace(l.Leader.String()), l.Term, instantOf(l.Steps[0].At)
+		w.Leader, w.Term, w.Appended = names.NodeName(l.Leader), l.Term, instantOf(l.Steps[0].At)
 	}
 	return all[first:]
 }
@@ -256,11 +256,11 @@ func instantOf(e *model.Event) *Instant {
 }
 
 // findPlace returns what a stall, which may be nil, says about a node, or nil.
-func findPlace(stall *model.Episode, node string, names model.NodeNames) *model.Place {
+func findPlace(stall *model.Episode, node string) *model.Place {
 	if stall == nil {
 		return nil
 	}
-	if k := slices.IndexFunc(stall.Followers, func(p model.Place) bool { return names.Replace(p.Node) == node }); k >= 0 {
+	if k := slices.IndexFunc(stall.Followers, func(p model.Place) bool { return p.Node == node }); k >= 0 {
 		return &stall.Followers[k]
 	}
 	return nil

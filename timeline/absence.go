@@ -70,13 +70,14 @@ type Interruption struct {
 
 // String says what the node did.
 func (x Interruption) String() string {
+	name := x.Lane.store.nodeNames.NodeName(x.Lane.Node)
 	switch {
 	case x.IsError:
-		return fmt.Sprintf("node %s logged an uncaught error", x.Lane.Node)
+		return fmt.Sprintf("node %s logged an uncaught error", name)
 	case x.Kind() == model.Stopped:
-		return fmt.Sprintf("node %s stopped", x.Lane.Node)
+		return fmt.Sprintf("node %s stopped", name)
 	}
-	return fmt.Sprintf("node %s restarted", x.Lane.Node)
+	return fmt.Sprintf("node %s restarted", name)
 }
 
 // ProveAbsence decides whether a missing line counts. Every claim that rests on one needs its result; without the proof, a judge

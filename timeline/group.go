@@ -46,9 +46,10 @@ type nodeRows struct {
 // Lines that name no group concern every group of their node. If no line names
 // a group, they are one group without a name.
 func (s *Store) Finish(node func(source, writer, group string) model.NodeID) *Timelines {
+	s.nodeNames = s.collectNames()
 	t := &Timelines{
 		store: s, groups: map[string]map[model.NodeID]*nodeRows{}, common: map[model.NodeID][]segment{},
-		Unattributed: map[string]int64{}, Dropped: s.dropped, Names: s.collectNames(),
+		Unattributed: map[string]int64{}, Dropped: s.dropped, Names: s.nodeNames,
 	}
 
 	s.parts.finish(s.feeds)
@@ -258,6 +259,9 @@ type Timeline struct {
 	pairs []*Pairing // cached by Pair, sorted by channel
 	arena pairArena
 }
+
+// NodeName returns what reports call a node: its name if its program gives it one, or else its number.
+func (t *Timeline) NodeName(id model.NodeID) string { return t.Names.NodeName(id) }
 
 // Lane is a node's lane, or nil.
 func (t *Timeline) Lane(n model.NodeID) *Lane {

@@ -616,14 +616,14 @@ func (r *clockRegime) encloses(a, b int32, upper bool) bool {
 }
 
 // reportRow returns the clock as a row of the report.
-func (c *Clock) reportRow() model.ClockRow {
+func (c *Clock) reportRow(namer model.Namer) model.ClockRow {
 	ns := func(d *time.Duration) *int64 {
 		if d == nil {
 			return nil
 		}
 		return new(int64(*d))
 	}
-	return model.ClockRow{From: c.From.String(), To: c.To.String(), Low: ns(c.Low), High: ns(c.High),
+	return model.ClockRow{From: namer.NodeName(c.From), To: namer.NodeName(c.To), Low: ns(c.Low), High: ns(c.High),
 		DriftPM: c.Drift, Grade: c.Grade, Pairs: c.Pairs, Steps: c.Steps}
 }
 

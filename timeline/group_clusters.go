@@ -45,7 +45,7 @@ func (t *Timelines) splitClusters() {
 		name := []string{"nodes"}
 		for _, n := range ids {
 			rows[n] = nodes[n]
-			name = append(name, t.Names.Replace(n.String()))
+			name = append(name, t.Names.NodeName(n))
 		}
 		groups[strings.Join(name, "-")] = rows
 	}

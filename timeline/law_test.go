@@ -317,7 +317,7 @@ func TestTruncatedLog(t *testing.T) {
 				}
 				if e := m.sender.Event(int(m.sent)); arrived[e.Pos] {
 					t.Fatalf("node %d's log cut to lines %d to %d: %s at %s is said to be lost (%s), it arrived", node, head, tail, e.String(),
-						e.Pos, m.verdict.explain(m.channel, m.sender, tl.Lanes))
+						e.Pos, m.verdict.explain(tl, m.channel, m.sender))
 				}
 			}
 		}

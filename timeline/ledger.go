@@ -104,6 +104,9 @@ type linkView struct {
 	p      Place // the lines that explain a break; its marks are set last
 }
 
+// NodeName implements [model.Namer].
+func (v *linkView) NodeName(id model.NodeID) string { return v.t.NodeName(id) }
+
 func (t *Timeline) newLinkView(s *Stall, n model.NodeID, pat Patience) *linkView {
 	ten := s.Tenure
 	v := &linkView{t: t, s: s, pat: pat, l: ten.Lane, f: t.Lane(n), term: ten.Term, leader: ten.Leader,
@@ -169,7 +172,7 @@ func (v *linkView) weighStages() {
 
 	// A response that is created and never sent still shows that its append arrived.
 	if answers := v.lines[Answered]; len(answers) > 0 && !v.p.Receipt.OK() {
-		stages[Received] = passedStage(Proof{v.f, int(answers[0])}, "node %s created a response to it", v.p.Node)
+		stages[Received] = passedStage(Proof{v.f, int(answers[0])}, "node %s created a response to it", v.NodeName(v.p.Node))
 	}
 
 	v.followPausedProbe()

@@ -69,7 +69,7 @@ func (v *linkView) findDelay() (Gate, ledgerStage) {
 
 	stage := v.lacksLog(p.Node)
 	if v.f != nil {
-		stage.Missing = fmt.Sprintf("node %s's log with the time and index of every append and response", p.Node)
+		stage.Missing = fmt.Sprintf("node %s's log with the time and index of every append and response", v.NodeName(p.Node))
 		stage.Ask = "on {node}, log the time and index of every append and response"
 	}
 	stage.Note = "the logs do not show where it was delayed"
@@ -189,7 +189,7 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 		if arrived := v.listShort(Heard, end); len(arrived) > 0 {
 			v.ledger.Stages[Heard].By = Proof{v.l, int(arrived[0])}
 		}
-		return Matched, brokenStage(Proof{v.f, int(short[0])}, "%d responses from node %s do not cover it", len(short), n)
+		return Matched, brokenStage(Proof{v.f, int(short[0])}, "%d responses from node %s do not cover it", len(short), v.NodeName(n))
 
 	case failure.OK() && isPrompt:
 		return Heard, brokenStage(failure, "the transport reported: %s", failure.Event().Text)
@@ -199,27 +199,28 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 	case heard != absent && isLossless && v.isDelayedInTransit(sends[0], int32(receipt), int32(accept), int(heard)):
 		p.OnWay = true
 		if v.isOvertaken(Channel{n, v.leader, model.MsgHeartbeatResp}, int32(accept), heard) {
-			return Heard, brokenStage(p.Reply, "node %s responded immediately, but its later messages arrived before that response", n)
+			return Heard, brokenStage(p.Reply, "node %s responded immediately, but its later messages arrived before that response", v.NodeName(n))
 		}
 		return Received, brokenStage(head,
-			"by its own clock, node %s responded immediately, and the response arrived: the delay was in transit, in either direction", n)
+			"by its own clock, node %s responded immediately, and the response arrived: the delay was in transit, in either direction",
+			v.NodeName(n))
 
 	case v.isOverdue(v.f, receipt, reply):
 		owed := len(positionsIn(v.f.Receives(v.there()), receipt, reply))
-		return Answered, v.missedStage(awaited{broken: brokenStage(p.Receipt, "node %s received it but responded late", n),
+		return Answered, v.missedStage(awaited{broken: brokenStage(p.Receipt, "node %s received it but responded late", v.NodeName(n)),
 			Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: owed, Due: p.Receipt, Log: v.f, From: receipt, To: accept,
 				IsEarly: !v.respondsLate(receipt, reply)}})
 
 	case isRepeated && isUnheard:
-		return Heard, brokenStage(p.Reply, "node %s responded, but the leader kept resending it", n)
+		return Heard, brokenStage(p.Reply, "node %s responded, but the leader kept resending it", v.NodeName(n))
 	case v.missesFirst(sends):
 		return Received, brokenStage(head, "the first append that carries it did not arrive, but the leader's later messages did")
 	case lostThere >= v.pat.Rounds:
 		lo, _ := v.t.expectedReceiveRange(v.leader, n, head.I, head.I)
-		return Received, v.missedStage(awaited{broken: brokenStage(head, "%d messages to node %s did not arrive", lostThere, n),
+		return Received, v.missedStage(awaited{broken: brokenStage(head, "%d messages to node %s did not arrive", lostThere, v.NodeName(n)),
 			Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Count: lostThere, Due: head, Log: v.f, From: lo, To: receipt}})
 	case lostBack >= v.pat.Rounds:
-		return Heard, v.missedStage(awaited{broken: brokenStage(p.Reply, "%d responses from node %s did not arrive", lostBack, n),
+		return Heard, v.missedStage(awaited{broken: brokenStage(p.Reply, "%d responses from node %s did not arrive", lostBack, v.NodeName(n)),
 			Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: lostBack, Due: head, Log: v.l, From: head.I, To: end}})
 	}
 	return Received, ledgerStage{}

@@ -356,17 +356,18 @@ func (v *linkView) weighMatch() ledgerStage {
 	switch {
 	case m.Resent.OK() && v.endsWithRejection():
 		return brokenStage(m.Resent,
-			"the leader keeps resending entries that node %s rejects, so its match index is below entry %d", n, v.s.Index)
+			"the leader keeps resending entries that node %s rejects, so its match index is below entry %d", v.NodeName(n), v.s.Index)
 	case m.Resent.OK():
 		return brokenStage(m.Resent,
-			"the leader keeps resending entries that node %s has accepted, so its match index is below entry %d", n, v.s.Index)
+			"the leader keeps resending entries that node %s has accepted, so its match index is below entry %d", v.NodeName(n), v.s.Index)
 	case v.l == nil:
 		return v.lacksLog(v.leader)
 	case v.mayAcknowledgeEntry():
 		return untrustedStage("the leader's match index for each follower",
-			"node %s accepts appends, and the logs do not show up to which index", n)
+			"node %s accepts appends, and the logs do not show up to which index", v.NodeName(n))
 	case v.until > v.hi && len(v.p.Rejects) > 0 && len(v.p.Rejects) < v.pat.Rounds:
-		return untrustedStage("", "node %s lost its leadership before it had found where the log of node %s matches", v.leader, n)
+		return untrustedStage("", "node %s lost its leadership before it had found where the log of node %s matches", v.NodeName(v.leader),
+			v.NodeName(n))
 	case m.By.OK():
 		stage := brokenStage(m.By, "the match index is %d, below entry %d", m.Index, v.s.Index)
 		stage.Absence = m.unchanged

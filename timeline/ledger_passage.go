@@ -18,9 +18,10 @@ func (v *linkView) weighPassage(g Gate) ledgerStage {
 	case Received:
 		if v.isDeliveredTooLate() {
 			return brokenStage(v.p.Head,
-				"the leader's messages did not arrive for long enough to count as a stall; when delivery resumes, node %s is in a later term", v.p.Node)
+				"the leader's messages did not arrive for long enough to count as a stall; when delivery resumes, node %s is in a later term",
+				v.NodeName(v.p.Node))
 		}
-		return passedStage(v.p.Receipt, "node %s received it", v.p.Node)
+		return passedStage(v.p.Receipt, "node %s received it", v.NodeName(v.p.Node))
 	case Answered:
 		return v.weighResponses()
 	}
@@ -63,7 +64,7 @@ func (v *linkView) findHandedOver(l *Lane, created []int32) (first int32, held [
 // weighHeld returns the stage Sent or Answered if none of its messages is seen to be handed to the transport.
 func (v *linkView) weighHeld(g Gate, held []int32, subject string) ledgerStage {
 	l, created := v.laneAt(g), v.lines[g]
-	missing := fmt.Sprintf("lines of node %s that show %s being handed to the transport", l.Node, v.nameAt(g))
+	missing := fmt.Sprintf("lines of node %s that show %s being handed to the transport", v.NodeName(l.Node), v.nameAt(g))
 	const ask = "log each send to the transport on {node}"
 
 	lo, hi := int(created[0]), l.hi
@@ -73,10 +74,11 @@ func (v *linkView) weighHeld(g Gate, held []int32, subject string) ledgerStage {
 
 	switch failures := v.p.Failures; {
 	case len(held) == 0:
-		return untrustedStage(missing, "node %s created %s, but its log does not show whether that was handed to the transport", l.Node, subject).
+		return untrustedStage(missing, "node %s created %s, but its log does not show whether that was handed to the transport",
+			v.NodeName(l.Node), subject).
 			asking(l.Node, ask)
 	case g == Sent && len(failures) > 0 && failures[len(failures)-1].I > lo:
-		return untrustedStage(missing, "no line shows it being handed to the transport, which reports errors for node %s", v.p.Node).
+		return untrustedStage(missing, "no line shows it being handed to the transport, which reports errors for node %s", v.NodeName(v.p.Node)).
 			asking(l.Node, ask)
 	}
 	return v.missedHandOver(Proof{l, int(held[0])}, hi, len(held), "%s was created but never handed to the transport", subject)
@@ -119,11 +121,11 @@ func (v *linkView) weighResponses() ledgerStage {
 	v.p.Reply = reply
 	switch r := v.f.rec(reply.I); {
 	case r.isReject():
-		return passedStage(reply, "node %s rejects it", n)
+		return passedStage(reply, "node %s rejects it", v.NodeName(n))
 	case r.acceptsBelow(v.p.HeadLast):
-		return passedStage(reply, "node %s responds %d times with an index that does not cover it", n, len(responses))
+		return passedStage(reply, "node %s responds %d times with an index that does not cover it", v.NodeName(n), len(responses))
 	}
-	return passedStage(reply, "node %s accepts it", n)
+	return passedStage(reply, "node %s accepts it", v.NodeName(n))
 }
 
 // weighBlockedResponse reports whether the voter's response comes too late, or cannot have left. A Ready loop logs a response when
@@ -136,10 +138,11 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage ledgerStage, isBlock
 
 	if v.l != nil && v.isHeadOverdue() && v.isOverdue(v.f, receipt, first) {
 		if !v.respondsLate(receipt, first) {
-			return untrustedStage("", "node %s responded late; the logs do not show whether the append or its Raft loop was delayed", n), true
+			return untrustedStage("", "node %s responded late; the logs do not show whether the append or its Raft loop was delayed",
+				v.NodeName(n)), true
 		}
 		v.p.Reply = reply
-		return brokenStage(v.p.Receipt, "node %s received it, but responded only after the leader had lost leadership", n), true
+		return brokenStage(v.p.Receipt, "node %s received it, but responded only after the leader had lost leadership", v.NodeName(n)), true
 	}
 	if v.f.handed.has(model.MsgAppResp) {
 		return stage, false
@@ -147,9 +150,9 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage ledgerStage, isBlock
 
 	if row, stays := v.findUnstoredRow(receipt); row.OK() && !v.f.rec(reply.I).isReject() {
 		if stays {
-			return brokenStage(row, "node %s's storage does not persist the entry, which blocks its response", n), true
+			return brokenStage(row, "node %s's storage does not persist the entry, which blocks its response", v.NodeName(n)), true
 		}
-		return v.endsTooSoon(n, "node %s creates its response, but its log ends before the entry is persisted", n), true
+		return v.endsTooSoon(n, "node %s creates its response, but its log ends before the entry is persisted", v.NodeName(n)), true
 	}
 
 	unprocessed := v.countUnprocessed(first)
@@ -258,7 +261,7 @@ func (v *linkView) followPausedProbe() {
 		return // H2 says that the append arrived, and a trace of calls proves that it did not
 	}
 
-	stages[Received] = passedStage(Proof{}, "node %s receives the leader's heartbeats", n)
+	stages[Received] = passedStage(Proof{}, "node %s receives the leader's heartbeats", v.NodeName(n))
 	if len(held) > 0 {
 		stages[Answered] = v.missedHandOver(held[0], v.f.hi, len(held),
 			"its heartbeat responses are created but never handed to the transport")
@@ -266,7 +269,7 @@ func (v *linkView) followPausedProbe() {
 	}
 
 	v.p.Reply = first
-	stages[Answered], stages[Heard] = passedStage(first, "node %s responds to them", n), unheard
+	stages[Answered], stages[Heard] = passedStage(first, "node %s responds to them", v.NodeName(n)), unheard
 }
 
 // findStrippedEntries breaks the stage Received if appends arrive without their entries, as with a transport that does not encode

@@ -188,12 +188,12 @@ func (v *linkView) findSilence() {
 
 	// Some transports send nothing to a peer whose connection has closed. Only a leader that still addresses it shows H1.
 	if stages[Sent].IsBroken() && !p.Head.OK() && !v.l.sendsToSince(p.Node, v.s.From) {
-		stages[Sent] = v.endsTooSoon(p.Node, "the leader sends node %s nothing after that node's log ends", p.Node)
+		stages[Sent] = v.endsTooSoon(p.Node, "the leader sends node %s nothing after that node's log ends", v.NodeName(p.Node))
 	}
 
 	// The leader's transport reports the same errors for a process that has ended.
 	if by := stages[Received].By; stages[Received].IsBroken() && by.Lane == v.l && by.Event().Kind == model.SendFailed && !p.Refused {
-		stages[Received] = v.endsTooSoon(p.Node, "node %s's log ends as the leader's sends to it begin to fail", p.Node)
+		stages[Received] = v.endsTooSoon(p.Node, "node %s's log ends as the leader's sends to it begin to fail", v.NodeName(p.Node))
 	}
 	if !stages[Sent].IsBroken() && !stages[Received].IsBroken() {
 		p.EndsEarly, p.Quiet = true, v.f.End()

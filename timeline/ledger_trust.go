@@ -53,7 +53,7 @@ func (v *linkView) weighAbsence(g Gate) ledgerStage {
 	case g == Received && v.l != nil && !v.p.Head.OK():
 		return untrustedStage("", "it is unknown whether it was sent")
 	case g == Answered && v.resumesAt(v.p.Receipt), g == Heard && v.resumesAt(v.p.Reply):
-		return untrustedStage("", "node %s logged nothing for most of the wait, and responded after that", v.p.Node)
+		return untrustedStage("", "node %s logged nothing for most of the wait, and responded after that", v.NodeName(v.p.Node))
 	}
 
 	x := [...]func(*linkView) awaited{Sent: (*linkView).awaitSend, Received: (*linkView).awaitReceipt,
@@ -108,7 +108,7 @@ func (v *linkView) missedStage(x awaited) (stage ledgerStage) {
 	case x.open.Note != "":
 		stage = x.open
 	case proof.Doubt() == Uncovered:
-		stage = v.endsTooSoon(x.Log.Node, "no line shows %s, but node %s's log does not cover the wait", x.what, x.Log.Node)
+		stage = v.endsTooSoon(x.Log.Node, "no line shows %s, but node %s's log does not cover the wait", x.what, v.NodeName(x.Log.Node))
 	default:
 		stage = untrustedStage("", "no line shows %s", x.what)
 	}
@@ -127,7 +127,7 @@ func (v *linkView) doubtFields(g Gate) (stage ledgerStage, isDoubtful bool) {
 	n := v.p.Node
 	if v.mayHideAccept && (g == Sent || g == Heard) {
 		return untrustedStage("the field reject of each "+v.nameAt(Answered),
-			"the logs do not show whether node %s accepts or rejects", n), true
+			"the logs do not show whether node %s accepts or rejects", v.NodeName(n)), true
 	}
 
 	unplaced, ambiguous := 0, 0
@@ -157,9 +157,10 @@ func (v *linkView) doubtFields(g Gate) (stage ledgerStage, isDoubtful bool) {
 		return stage, false
 	case g == Received:
 		return untrustedStage("the previous index of each received "+v.nameAt(Received),
-			"node %s received appends, but its log does not show their index", n), true
+			"node %s received appends, but its log does not show their index", v.NodeName(n)), true
 	}
-	return untrustedStage("the index of each "+v.nameAt(Answered), "node %s sends responses, which may be those to other appends", n), true
+	return untrustedStage("the index of each "+v.nameAt(Answered), "node %s sends responses, which may be those to other appends",
+		v.NodeName(n)), true
 }
 
 // isUnplaced reports whether an exchange without a send has a line at a stage during the stall, and no index to place it by.
@@ -194,7 +195,8 @@ func (v *linkView) doubtUncounted() {
 	if len(v.lines[Answered])+len(v.lines[Heard]) == 0 {
 		if stages[Received].IsPassed && v.mayIgnoreHeartbeats() {
 			stages[Sent] = untrustedStage("the number of entries of each "+v.nameAt(Sent),
-				"the logs do not show the number of entries of the appends, and node %s did not respond to all earlier ones either", v.p.Node)
+				"the logs do not show the number of entries of the appends, and node %s did not respond to all earlier ones either",
+				v.NodeName(v.p.Node))
 		}
 		return
 	}
@@ -203,7 +205,7 @@ func (v *linkView) doubtUncounted() {
 		isComplete := g > Sent && len(v.lines[g])+v.pat.Rounds > len(v.lines[g-1]) && len(v.lines[g-1]) >= v.pat.Rounds
 		if stages[g].IsPassed && !isComplete && (g > Sent || len(v.lines[Heard]) > 0) {
 			stages[g] = untrustedStage("the number of entries of each "+v.nameAt(Sent),
-				"the logs do not show the number of entries of the appends that node %s responds to", v.p.Node)
+				"the logs do not show the number of entries of the appends that node %s responds to", v.NodeName(v.p.Node))
 		}
 	}
 }
@@ -231,7 +233,7 @@ func (v *linkView) lacksLog(n model.NodeID) ledgerStage {
 		return v.endsTooSoon(n, "the leader's log does not show the entry")
 	}
 
-	stage := untrustedStage(fmt.Sprintf("node %s's log", n), "node %s's log was not provided", n)
+	stage := untrustedStage(fmt.Sprintf("node %s's log", v.NodeName(n)), "node %s's log was not provided", v.NodeName(n))
 	if n == v.leader {
 		stage.Note = "the leader's log was not provided"
 	}
@@ -241,9 +243,9 @@ func (v *linkView) lacksLog(n model.NodeID) ledgerStage {
 // lacksStatement returns a stage whose messages its lane does not show, or not with their peer.
 func (v *linkView) lacksStatement(g Gate) ledgerStage {
 	l, line, name := v.laneAt(g), stageLines[g], v.nameAt(g)
-	missing := fmt.Sprintf("lines of node %s that show %s %s", l.Node, line.verb, name)
+	missing := fmt.Sprintf("lines of node %s that show %s %s", v.NodeName(l.Node), line.verb, name)
 	if l.hidesPeer(line.d, line.mt) {
-		return untrustedStage(missing, "node %s logs %s %s without its peer", l.Node, line.verb, name).
+		return untrustedStage(missing, "node %s logs %s %s without its peer", v.NodeName(l.Node), line.verb, name).
 			asking(l.Node, fmt.Sprintf("on {node}, log the sender and the recipient of each %s %s", line.verb, name))
 	}
 
@@ -251,17 +253,17 @@ func (v *linkView) lacksStatement(g Gate) ledgerStage {
 	if l.Prints(line.d, line.mt) > 0 {
 		note = "node %s's log may not show each %s %s"
 	}
-	return untrustedStage(missing, note, l.Node, line.verb, name).
+	return untrustedStage(missing, note, v.NodeName(l.Node), line.verb, name).
 		asking(l.Node, fmt.Sprintf("on {node}, log each %s %s", line.verb, name))
 }
 
 func (v *linkView) endsTooSoon(n model.NodeID, note string, args ...any) ledgerStage {
-	return untrustedStage(fmt.Sprintf("more of node %s's log", n), note, args...).asking(n, "add more of the {log|logs} of {node}")
+	return untrustedStage(fmt.Sprintf("more of node %s's log", v.NodeName(n)), note, args...).asking(n, "add more of the {log|logs} of {node}")
 }
 
 func (v *linkView) lacksLines(l *Lane, what string) ledgerStage {
-	return untrustedStage(fmt.Sprintf("the lines missing from node %s's log", l.Node),
-		"so many lines are known to be missing from node %s's log that %s may be among them", l.Node, what).
+	return untrustedStage(fmt.Sprintf("the lines missing from node %s's log", v.NodeName(l.Node)),
+		"so many lines are known to be missing from node %s's log that %s may be among them", v.NodeName(l.Node), what).
 		asking(l.Node, "add the lines that are missing from the {log|logs} of {node}, and turn off any sampling")
 }
 
@@ -272,11 +274,11 @@ func (v *linkView) awaitSend() awaited {
 
 	switch {
 	case !v.showsEntryCreation():
-		lacks := fmt.Sprintf("the earlier part of node %s's log", v.leader)
+		lacks := fmt.Sprintf("the earlier part of node %s's log", v.NodeName(v.leader))
 		x.open = untrustedStage(lacks, "the leader's log begins after the entry was appended").
 			asking(v.leader, "add the earlier part of the log of {node}")
 	case v.until > v.hi && (!v.isDeposedAfter(s.From) || v.mayHaveSteppedDown()):
-		x.open = untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
+		x.open = untrustedStage("", "node %s lost its leadership before the append was due", v.NodeName(v.leader))
 	}
 
 	by := x.Due
@@ -285,9 +287,9 @@ func (v *linkView) awaitSend() awaited {
 	}
 
 	// Entry 1 also stands for an unknown end of the voter's log.
-	x.broken = brokenStage(by, "the leader sends node %s no entries", v.p.Node)
+	x.broken = brokenStage(by, "the leader sends node %s no entries", v.NodeName(v.p.Node))
 	if next := max(v.match.Index+1, s.Index); next > 1 {
-		x.broken = brokenStage(by, "the leader sends node %s no append that covers entry %d", v.p.Node, next)
+		x.broken = brokenStage(by, "the leader sends node %s no append that covers entry %d", v.NodeName(v.p.Node), next)
 	}
 	return x
 }
@@ -363,14 +365,15 @@ func (v *linkView) showsEntryCreation() bool {
 func (v *linkView) findOtherSignOfDelivery() (stage ledgerStage, ok bool) {
 	p := &v.p
 	if by := v.findLogGrowth(); by.OK() {
-		return passedStage(by, "node %s's log grew to cover it", p.Node), true
+		return passedStage(by, "node %s's log grew to cover it", v.NodeName(p.Node)), true
 	}
 	if !p.Head.OK() {
 		return stage, false
 	}
 
 	if k := slices.IndexFunc(p.Strays, func(s Proof) bool { return s.Event().From == v.leader }); k >= 0 {
-		return brokenStage(p.Strays[k], "node %s received a message addressed to node %s", p.Strays[k].Lane.Node, p.Node), true
+		return brokenStage(p.Strays[k], "node %s received a message addressed to node %s", v.NodeName(p.Strays[k].Lane.Node),
+			v.NodeName(p.Node)), true
 	}
 
 	k := slices.IndexFunc(p.Failures, func(f Proof) bool { return f.I > p.Head.I && v.showsLoss(f) })
@@ -444,7 +447,7 @@ func (v *linkView) awaitReceipt() awaited {
 	if at := v.lastHeard(); at >= 0 {
 		by.I = at
 	}
-	x.broken = brokenStage(by, "node %s's log continues without showing the append", n)
+	x.broken = brokenStage(by, "node %s's log continues without showing the append", v.NodeName(n))
 	return x
 }
 
@@ -464,13 +467,13 @@ func (v *linkView) explainShortLog() string {
 	n := v.p.Node
 	switch {
 	case v.l == nil:
-		return fmt.Sprintf("node %s's log was not provided", v.leader)
+		return fmt.Sprintf("node %s's log was not provided", v.NodeName(v.leader))
 	case !v.isHeadOverdue():
 		return "the leader's log ends too soon after the append"
 	case !v.beginsBeforeHead():
-		return fmt.Sprintf("node %s's log may begin after the append", n)
+		return fmt.Sprintf("node %s's log may begin after the append", v.NodeName(n))
 	case v.f.IsOfCalls() && v.f.End().Time() < v.p.Head.Time():
-		return fmt.Sprintf("node %s's trace ends before the append", n)
+		return fmt.Sprintf("node %s's trace ends before the append", v.NodeName(n))
 	}
 
 	from := v.lastHeard()
@@ -487,9 +490,9 @@ func (v *linkView) explainShortLog() string {
 
 	switch {
 	case from < 0:
-		return fmt.Sprintf("node %s's log shows no message from the leader in term %d", n, v.term)
+		return fmt.Sprintf("node %s's log shows no message from the leader in term %d", v.NodeName(n), v.term)
 	case !v.isOverdue(v.f, from, v.f.hi) && !v.goesOn(v.f, from) || v.f.endedIdle(from):
-		return fmt.Sprintf("node %s's log ends too soon after its last message from the leader", n)
+		return fmt.Sprintf("node %s's log ends too soon after its last message from the leader", v.NodeName(n))
 	}
 	return ""
 }
@@ -566,7 +569,7 @@ func (v *linkView) awaitResponse() awaited {
 	n, receipt := v.p.Node, v.p.Receipt
 	x := awaited{what: "a response", Expectation: Expectation{Line: SendLine(model.MsgAppResp), Log: v.f}}
 	if !receipt.OK() {
-		x.open = untrustedStage("", "it is unknown whether node %s received it", n)
+		x.open = untrustedStage("", "it is unknown whether node %s received it", v.NodeName(n))
 		return x
 	}
 
@@ -576,17 +579,17 @@ func (v *linkView) awaitResponse() awaited {
 
 	switch isStale := v.isStaleAppend(receipt.I); {
 	case !isOverdue:
-		x.open = v.endsTooSoon(n, "node %s's log ends too soon after it received the append", n)
+		x.open = v.endsTooSoon(n, "node %s's log ends too soon after it received the append", v.NodeName(n))
 	case v.s.Until > 0 && (isStale || !v.staysInTerm(receipt.I)):
-		x.open = untrustedStage("", "node %s left term %d before its response was due", n, v.term)
+		x.open = untrustedStage("", "node %s left term %d before its response was due", v.NodeName(n), v.term)
 	case isStale && len(keep(v.all, func(x *exchange) bool { return int(x.sent) > v.s.From && x.outcome() == rejected })) >= v.pat.Rounds:
-		x.open = untrustedStage("", "node %s rejected the appends until it left term %d", n, v.term)
+		x.open = untrustedStage("", "node %s rejected the appends until it left term %d", v.NodeName(n), v.term)
 	case isStale && v.rejectsInLaterTerm(receipt.I):
-		x.open = untrustedStage("", "node %s is in a later term, and rejects the appends of term %d", n, v.term)
+		x.open = untrustedStage("", "node %s is in a later term, and rejects the appends of term %d", v.NodeName(n), v.term)
 	case isStale:
-		x.broken = brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
+		x.broken = brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", v.NodeName(n), v.term)
 	default:
-		x.broken = brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
+		x.broken = brokenStage(receipt, "node %s received it and kept running, but sent no response", v.NodeName(n))
 	}
 	return x
 }
@@ -629,7 +632,7 @@ func (v *linkView) findErrorReply() (last Proof) {
 }
 
 func (v *linkView) awaitHearing() awaited {
-	x := awaited{what: "the response", broken: brokenStage(Proof{}, "no response to it from node %s arrived", v.p.Node),
+	x := awaited{what: "the response", broken: brokenStage(Proof{}, "no response to it from node %s arrived", v.NodeName(v.p.Node)),
 		Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: max(len(v.lines[Answered]), len(v.lines[Sent])),
 			Due: cmp.Or(v.p.Head, Proof{v.l, v.s.From}), Log: v.l, From: v.s.From, To: v.hi}}
 
@@ -637,7 +640,7 @@ func (v *linkView) awaitHearing() awaited {
 	case !v.isHeadOverdue():
 		x.open = v.endsTooSoon(v.leader, "the leader's log ends too soon after the append")
 	case v.ledger.Stages[Answered].IsPassed && !v.leaderLogCoversResponse():
-		x.open = v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.leader)
+		x.open = v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.NodeName(v.leader))
 	}
 	return x
 }

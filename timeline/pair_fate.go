@@ -73,8 +73,8 @@ const (
 )
 
 // explain describes the reason for the fate of a message on channel c. l is the sender's lane.
-func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
-	a, b := "node "+c.From.String(), "node "+c.To.String()
+func (v messageFate) explain(t *Timeline, c Channel, l *Lane) string {
+	a, b := "node "+t.NodeName(c.From), "node "+t.NodeName(c.To)
 	switch v.reason {
 	case byTransport:
 		if text := l.Event(int(v.by)).Text; text != "" {
@@ -82,9 +82,9 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 		}
 		return "the transport could not send it"
 	case byStray:
-		return "node " + lanes[v.by].Node.String() + " received it"
+		return "node " + t.NodeName(t.Lanes[v.by].Node) + " received it"
 	case strayed:
-		return "it is addressed to " + b + " and arrived at node " + lanes[v.by].Node.String()
+		return "it is addressed to " + b + " and arrived at node " + t.NodeName(t.Lanes[v.by].Node)
 	case heldBackHere:
 		return "it was created but never handed to the transport"
 	case coveredLater:

@@ -19,6 +19,7 @@ type Store struct {
 	nodes      internTable[model.NodeID, uint16]
 	texts      internTable[string, uint32]
 	names      map[string]string // interned writer and group names
+	nodeNames  model.NodeNames   // set by Finish
 	sites      []*model.Location // the first is nil
 	siteIDs    map[string]uint64
 	wide       wideEvents

@@ -277,7 +277,7 @@ func showMessage(b *strings.Builder, tl *Timeline, m *tracedMessage) {
 	if m.verdict.ambiguous {
 		b.WriteString(" (ambiguous)")
 	}
-	if why := m.verdict.explain(m.channel, m.sender, tl.Lanes); why != "" {
+	if why := m.verdict.explain(tl, m.channel, m.sender); why != "" {
 		b.WriteString(": " + why)
 	}
 	b.WriteByte('\n')

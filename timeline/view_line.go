@@ -44,10 +44,10 @@ func (t *Timeline) ExchangeOf(line Proof) *model.Exchange {
 	clocks, ticks := t.clocksAndResolutions()
 	x := &model.Exchange{IsUncertain: !isCertain}
 	if request != nil {
-		x.Request = new(request.toPassage(t.Lanes, clocks, ticks))
+		x.Request = new(request.toPassage(t, clocks, ticks))
 	}
 	if response != nil {
-		x.Response = new(response.toPassage(t.Lanes, clocks, ticks))
+		x.Response = new(response.toPassage(t, clocks, ticks))
 	}
 	if request != nil && response != nil && isCertain {
 		timeExchange(x, request, response)

@@ -62,7 +62,7 @@ func (m *tracedMessage) firstTime() model.Stamp {
 func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(model.Passage) bool) bool {
 	clocks, ticks := t.clocksAndResolutions()
 	for _, m := range messages {
-		if !yield(m.toPassage(t.Lanes, clocks, ticks)) {
+		if !yield(m.toPassage(t, clocks, ticks)) {
 			return false
 		}
 	}

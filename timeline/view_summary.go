@@ -15,7 +15,7 @@ func (t *Timeline) Summary() model.Ledgers {
 	clocks := t.clocks()
 	out.Clocks = make([]model.ClockRow, 0, len(clocks))
 	for _, c := range clocks {
-		out.Clocks = append(out.Clocks, c.reportRow())
+		out.Clocks = append(out.Clocks, c.reportRow(t))
 	}
 	return out
 }
@@ -37,7 +37,7 @@ func (t *Timeline) pairRows() []model.PairRow {
 	for _, w := range t.nodePairsOf(channels) {
 		r := t.pairLink(w.from, w.to)
 		refused := int64(0)
-		from, to := w.from.String(), w.to.String()
+		from, to := t.NodeName(w.from), t.NodeName(w.to)
 		for _, p := range r.pairings {
 			row := model.PairRow{From: from, To: to, Type: p.Channel.Type.String(), Sent: int64(len(p.Sends))}
 			if p.isComplete() {
@@ -167,10 +167,10 @@ func (t *Timeline) termRows() []model.TermRow {
 	out := []model.TermRow{}
 	for _, term := range terms {
 		b := summaries[term]
-		row := model.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
-			Refusals: votesOf(b.refusals)}
+		row := model.TermRow{Term: uint64(term), Candidates: sortedNodeNames(t, b.candidates), Grants: votesOf(t, b.grants),
+			Refusals: votesOf(t, b.refusals)}
 		if b.leader != 0 {
-			row.Leader = new(b.leader.String())
+			row.Leader = new(t.NodeName(b.leader))
 			row.Ended = b.describeEnd(t)
 		}
 		if b.at.OK() {
@@ -241,29 +241,29 @@ func appendUnlessLast[T comparable](list *[]T, v T) {
 	}
 }
 
-func sortedNodeNames(ids []model.NodeID) []string {
+func sortedNodeNames(namer model.Namer, ids []model.NodeID) []string {
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
 	if len(ids) > 0 && ids[0] == 0 {
 		ids = ids[1:]
 	}
-	return nodeNames(ids)
+	return nodeNames(namer, ids)
 }
 
-func nodeNames(ids []model.NodeID) []string {
+func nodeNames(namer model.Namer, ids []model.NodeID) []string {
 	out := make([]string, len(ids))
 	for i, n := range ids {
-		out[i] = n.String()
+		out[i] = namer.NodeName(n)
 	}
 	return out
 }
 
-func votesOf(ways []nodePair) []string {
+func votesOf(namer model.Namer, ways []nodePair) []string {
 	slices.SortFunc(ways, func(a, b nodePair) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.from, b.from)) })
 	ways = slices.Compact(ways)
 	out := make([]string, len(ways))
 	for i, w := range ways {
-		out[i] = w.from.String() + " for " + w.to.String()
+		out[i] = namer.NodeName(w.from) + " for " + namer.NodeName(w.to)
 	}
 	return out
 }
@@ -272,9 +272,9 @@ func votesOf(ways []nodePair) []string {
 func (b *termSummary) describeEnd(t *Timeline) string {
 	if len(b.tenures) == 0 {
 		if t.Lane(b.leader) == nil {
-			return fmt.Sprintf("unknown: node %s's log was not provided", b.leader)
+			return fmt.Sprintf("unknown: node %s's log was not provided", t.NodeName(b.leader))
 		}
-		return fmt.Sprintf("unknown: node %s's log does not show it as leader", b.leader)
+		return fmt.Sprintf("unknown: node %s's log does not show it as leader", t.NodeName(b.leader))
 	}
 
 	if len(b.tenures) > 1 && b.tenures[0].Leader != b.tenures[len(b.tenures)-1].Leader {
@@ -284,7 +284,7 @@ func (b *termSummary) describeEnd(t *Timeline) string {
 	ten := b.tenures[len(b.tenures)-1]
 	l := ten.Lane
 	if to := l.transferee(ten); to != 0 && ten.Ended != "log end" {
-		return "transfer to " + to.String()
+		return "transfer to " + t.NodeName(to)
 	}
 
 	switch ten.Ended {
@@ -301,7 +301,7 @@ func (b *termSummary) describeEnd(t *Timeline) string {
 			term = role.Term
 		}
 		if from := l.raisedBy(ten.EndedBy.I, term); from != 0 {
-			return fmt.Sprintf("higher term %d from %s", term, from)
+			return fmt.Sprintf("higher term %d from %s", term, t.NodeName(from))
 		}
 		return fmt.Sprintf("higher term %d", term)
 	case "boot", "fall":
@@ -357,7 +357,7 @@ func (t *Timeline) memberRows() []model.MemberRow {
 			v = l.knownNodes()
 		}
 
-		row := model.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
+		row := model.MemberRow{Node: t.NodeName(l.Node), Voters: nodeNames(t, v.All()), From: v.From}
 		if v.At.OK() {
 			row.At = wherePtr(v.At.Lane, int32(v.At.I))
 		}

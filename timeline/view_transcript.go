@@ -38,7 +38,7 @@ func (t *Timeline) Transcript(f Filter) model.Transcript {
 	note := func(format string, args ...any) { out.Notes = append(out.Notes, fmt.Sprintf(format, args...)) }
 	clocks, ticks := t.clocksAndResolutions()
 	for _, c := range t.clocks() {
-		out.Clocks = append(out.Clocks, c.reportRow())
+		out.Clocks = append(out.Clocks, c.reportRow(model.NodeNames{})) // a transcript has IDs in its fields, and their names apart
 	}
 
 	s := t.sequenceMessages(Filter{})
@@ -57,7 +57,7 @@ func (t *Timeline) Transcript(f Filter) model.Transcript {
 	}
 
 	for _, m := range kept {
-		out.Passages = append(out.Passages, m.toPassage(t.Lanes, clocks, ticks))
+		out.Passages = append(out.Passages, m.toPassage(t, clocks, ticks))
 	}
 
 	var left int
@@ -68,7 +68,7 @@ func (t *Timeline) Transcript(f Filter) model.Transcript {
 
 	for _, n := range t.Nodes {
 		if t.Lane(n) == nil {
-			note("node %s's log was not provided", n)
+			note("node %s's log was not provided", t.NodeName(n))
 		}
 	}
 
@@ -351,8 +351,8 @@ func (m *tracedMessage) concernsEntry(i model.Index, carry map[Channel]map[uint6
 }
 
 // toPassage returns the message with its events and its latency.
-func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, ticks map[*Lane]int64) model.Passage {
-	p := model.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.explain(m.channel, m.sender, lanes), Ambiguous: m.verdict.ambiguous}
+func (m *tracedMessage) toPassage(t *Timeline, clocks map[nodePair]*Clock, ticks map[*Lane]int64) model.Passage {
+	p := model.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.explain(t, m.channel, m.sender), Ambiguous: m.verdict.ambiguous}
 	if m.sent >= 0 {
 		p.Sent = new(m.sender.Event(int(m.sent)))
 	}

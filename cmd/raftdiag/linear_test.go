@@ -58,7 +58,7 @@ func TestWorkIsLinear(t *testing.T) {
 
 // measuredPackages are those that run after the parser.
 const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/command/testrun," +
-	"../../internal/input/godump,../../internal/input/gotest,../../internal/input/nodenames,../../internal/input/stacks," +
+	"../../internal/input/godump,../../internal/input/gotest,../../internal/input/stacks," +
 	"../../internal/input/testfail,../../internal/input/testrecord," +
 	"../../internal/trace/calltrace,../../picture,../../report,../../timeline"
 

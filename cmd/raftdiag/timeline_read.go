@@ -224,7 +224,7 @@ func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names model.Nod
 
 	var known []string
 	for _, id := range ids {
-		known = append(known, names.Replace(id.String()))
+		known = append(known, names.NodeName(id))
 	}
 	slices.SortFunc(known, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
 	known = slices.Compact(known)

@@ -117,7 +117,7 @@ func (b *builder) describeFilter(evidence []*row) []string {
 func (b *builder) nameNodes(ids []model.NodeID) string {
 	var names []string
 	for _, id := range ids {
-		names = append(names, b.name(id))
+		names = append(names, b.NodeName(id))
 	}
 	slices.SortFunc(names, compareNames)
 	return phrase.Nodes(slices.Compact(names))

@@ -134,7 +134,7 @@ func (b *builder) countVote(x *model.Election, e *model.Event) {
 		return
 	}
 
-	name := b.name(candidate)
+	name := b.NodeName(candidate)
 	k := slices.IndexFunc(x.Candidates, func(c model.Candidacy) bool { return c.Node == name && c.IsPreVote == isPreVote(e) })
 	if k < 0 {
 		k, x.Candidates = len(x.Candidates), append(x.Candidates, model.Candidacy{Node: name, IsPreVote: isPreVote(e)})
@@ -153,8 +153,8 @@ func (b *builder) countVote(x *model.Election, e *model.Event) {
 		list = &c.Granted
 	}
 
-	if i, isListed := slices.BinarySearchFunc(*list, b.name(voter), compareNames); !isListed && voter != 0 {
-		*list = slices.Insert(*list, i, b.name(voter))
+	if i, isListed := slices.BinarySearchFunc(*list, b.NodeName(voter), compareNames); !isListed && voter != 0 {
+		*list = slices.Insert(*list, i, b.NodeName(voter))
 	}
 }
 
@@ -172,7 +172,7 @@ func (b *builder) addWinners(x *model.Election, t *timeline.Timeline) {
 			continue
 		}
 
-		w, first := model.Winner{Node: b.name(c.Leader)}, c.By
+		w, first := model.Winner{Node: b.NodeName(c.Leader)}, c.By
 		isOwn := func(ten *timeline.Tenure) bool { return ten.Term == c.Term && ten.Leader == c.Leader }
 		if k := slices.IndexFunc(t.Tenures(), isOwn); k >= 0 {
 			ten := t.Tenures()[k]
@@ -202,7 +202,7 @@ func (b *builder) addCaptions(findings []Finding) {
 	for _, f := range findings {
 		for _, q := range f.Proof {
 			if r := b.covered[b.findLine(q.Position())]; r != nil && q.IsDecisive && r.Count == 0 {
-				r.IsEvidence, r.IsOffending, r.Caption = true, true, q.Says
+				r.IsEvidence, r.IsOffending, r.Caption = true, true, b.hexIDs.Replace(q.Says)
 			}
 		}
 	}

@@ -112,7 +112,7 @@ func OfFinding(in Input, f Finding) *model.Scene {
 	b.sortRows()
 	b.markGaps(evidence)
 
-	s := &model.Scene{Title: f.Title, Notes: b.describeFilter(evidence)}
+	s := &model.Scene{Title: b.hexIDs.Replace(f.Title), Notes: b.describeFilter(evidence)}
 	slices.SortFunc(evidence, func(x, y *row) int { return slices.Index(b.rows, x) - slices.Index(b.rows, y) })
 	last := evidence[len(evidence)-1]
 	isOfMismatch := hasRejectedAppend(evidence) || b.nodes != nil && hasRejectedAppend(b.rows)
@@ -147,13 +147,13 @@ func (b *builder) addEvidence(q model.Quote) {
 	r.IsEvidence, r.IsOffending = true, r.IsOffending || q.IsDecisive
 	if !answer.IsExcerpt(q.Says, r.Text) && !slices.Contains(r.captions, q.Says) {
 		r.captions = append(r.captions, q.Says)
-		r.Caption = strings.Join(r.captions, "; ")
+		r.Caption = b.hexIDs.Replace(strings.Join(r.captions, "; "))
 	}
 }
 
 func (b *builder) newQuotedRow(q model.Quote) *row {
 	p := b.findLine(q.Position())
-	text := logtext.Shorten(screen.QuoteIn(b.Group, q, "").Text, longestText, "...")
+	text := b.hexIDs.Replace(logtext.Shorten(screen.QuoteIn(b.Group, q, "").Text, longestText, "..."))
 	if !p.OK() {
 		r := b.newTextRow(model.Event{Pos: q.Position(), Time: phrase.DecodeStamp(&q.Time)}, q.Node, q.Source)
 		r.Label, r.Text = "logs:", text
@@ -163,7 +163,7 @@ func (b *builder) newQuotedRow(q model.Quote) *row {
 	r := b.newRow(p)
 	switch {
 	case b.covered[p] != nil: // one arrow is enough for one message
-		r.Label, r.From, r.To = r.event.Kind.String()+" "+r.Label, p.Lane.Node.String(), ""
+		r.Label, r.From, r.To = r.event.Kind.String()+" "+r.Label, b.NodeName(p.Lane.Node), ""
 	case r.event.Kind == model.SymptomSeen, r.event.Kind == model.RuleBroken:
 		r.Label, r.Text = "logs:", text
 	}
@@ -188,7 +188,7 @@ func (b *builder) newTextRow(e model.Event, name, log string) *row {
 		}
 
 		if i > lo || !r.at.OK() {
-			r.at, r.From, r.event.Node = timeline.Proof{Lane: l, I: i}, l.Node.String(), l.Node
+			r.at, r.From, r.event.Node = timeline.Proof{Lane: l, I: i}, b.NodeName(l.Node), l.Node
 		}
 	}
 	return r
@@ -199,7 +199,7 @@ func findWriter(t *timeline.Timeline, name, log string) *timeline.Lane {
 	for _, l := range t.Lanes {
 		switch {
 		case l.Len() == 0:
-		case t.Names.Replace(l.Node.String()) == name:
+		case t.NodeName(l.Node) == name:
 			return l
 		case l.End().Position().Source == log:
 			writers = append(writers, l)

@@ -51,15 +51,15 @@ func (l *label) addOutcome(key string, e *model.Event) {
 }
 
 // describe words the line of e.
-func describe(s *model.SceneStep, e *model.Event, g *model.Group) {
+func (b *builder) describe(s *model.SceneStep, e *model.Event) {
 	l := &label{event: e}
 	if isMessage(e) {
-		l.words = []string{answer.NameLine(g, e.Type, e.OfSnapshot)}
+		l.words = []string{answer.NameLine(b.Group, e.Type, e.OfSnapshot)}
 		l.addHeader(e)
 	} else {
 		l.words = []string{nameAction(e)}
 		l.addValues()
-		s.Text = describeDetails(e, showsPayloads(g))
+		s.Text = b.describeDetails(e, showsPayloads(b.Group))
 	}
 
 	s.Label = strings.Join(l.words, " ")
@@ -142,13 +142,13 @@ func isFailedWrite(e *model.Event) bool {
 }
 
 // describeDetails returns the parts of an action that may identify a cluster.
-func describeDetails(e *model.Event, isWhole bool) string {
+func (b *builder) describeDetails(e *model.Event, isWhole bool) string {
 	var words []string
 	if peer := peerOf(e); peer != 0 {
-		words = append(words, "for "+phrase.NodeID(peer))
+		words = append(words, "for "+phrase.NodeID(b, peer))
 	}
 	if e.Kind == model.ConfigChanged && e.Config != nil {
-		words = append(words, e.Config.String())
+		words = append(words, e.Config.Describe(b))
 	}
 	if e.Text != "" && e.Kind != model.Booted {
 		text := screen.ShownText(model.Quote{Text: e.Text, ShowsPayload: isWhole})

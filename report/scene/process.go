@@ -68,7 +68,7 @@ func (b *builder) listChanges() (changes []*row) {
 	lastLines := map[model.NodeID]timeline.Proof{} // of the lives so far
 	addEnd := func(last timeline.Proof, label string) {
 		if last.OK() && !isStaged[last.Lane.Node] && !slices.Contains(processKinds, last.Event().Kind) {
-			changes = append(changes, newEndRow(last, label))
+			changes = append(changes, b.newEndRow(last, label))
 		}
 	}
 
@@ -121,10 +121,10 @@ func findEndOfRun(start timeline.Proof) timeline.Proof {
 }
 
 // newEndRow returns the row that follows the last line of a node that logs no exit.
-func newEndRow(last timeline.Proof, label string) *row {
+func (b *builder) newEndRow(last timeline.Proof, label string) *row {
 	r := &row{at: timeline.Proof{Lane: last.Lane, I: last.I + 1}, isBetween: true}
 	r.event = model.Event{Node: last.Lane.Node, Pos: last.Position(), Time: last.Time()}
-	r.From, r.Label, r.IsOfProcess = last.Lane.Node.String(), label, true
+	r.From, r.Label, r.IsOfProcess = b.NodeName(last.Lane.Node), label, true
 	return r
 }
 
@@ -155,6 +155,6 @@ func isRestart(t *timeline.Timeline, start timeline.Proof) bool {
 // endsUnannounced reports whether a node is not known to run at the end, and has logged no exit.
 func (b *builder) endsUnannounced(l *timeline.Lane) bool {
 	_, hasExit := l.Exit()
-	name := b.lifeOf[l].Names.Replace(l.Node.String())
+	name := b.lifeOf[l].NodeName(l.Node)
 	return l.Len() > 0 && !hasExit && b.Group.Members.StatusOf(name) != model.MemberRunning
 }

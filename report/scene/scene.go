@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/input/nodenames"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/screen"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -58,13 +57,14 @@ type builder struct {
 	lifeOf  map[*timeline.Lane]*timeline.Timeline
 	ends    map[*timeline.Timeline]*timeline.Ends
 	offsets map[model.NodeID]model.Stamp // by how much each node's clock is proven to be ahead of the first one's
+	hexIDs  model.NodeNames              // see screen.HexIDs; findings have these IDs in decimal
 
 	filter
 }
 
 func newBuilder(in Input) *builder {
 	b := &builder{Input: in, covered: map[timeline.Proof]*row{}, lifeOf: map[*timeline.Lane]*timeline.Timeline{},
-		ends: map[*timeline.Timeline]*timeline.Ends{}, offsets: map[model.NodeID]model.Stamp{}}
+		ends: map[*timeline.Timeline]*timeline.Ends{}, offsets: map[model.NodeID]model.Stamp{}, hexIDs: screen.HexIDs(in.Group)}
 	for _, t := range in.Lives {
 		b.ends[t] = t.Ends()
 		for _, l := range t.Lanes {
@@ -109,8 +109,8 @@ func (b *builder) findLine(at model.Position) timeline.Proof {
 // newRow returns the row of a line, without adding it.
 func (b *builder) newRow(p timeline.Proof) *row {
 	r := &row{event: p.Event(), at: p}
-	r.event.Node, r.From = p.Lane.Node, p.Lane.Node.String()
-	describe(&r.SceneStep, &r.event, b.Group)
+	r.event.Node, r.From = p.Lane.Node, b.NodeName(p.Lane.Node)
+	b.describe(&r.SceneStep, &r.event)
 	if isMessage(&r.event) {
 		b.addDelivery(r)
 	}
@@ -128,19 +128,19 @@ func (b *builder) addDelivery(r *row) {
 
 	ends := b.ends[b.lifeOf[r.at.Lane]]
 	if e.Kind == model.Received {
-		r.From, r.To = peer.String(), e.Node.String()
+		r.From, r.To = b.NodeName(peer), b.NodeName(e.Node)
 		r.other = ends.Send(r.at, timeline.Channel{From: peer, To: e.Node, Type: e.Type})
 		return
 	}
 
 	receipt, fate := ends.Receipt(r.at, timeline.Channel{From: e.Node, To: peer, Type: e.Type})
-	r.To, r.other = peer.String(), receipt
+	r.To, r.other = b.NodeName(peer), receipt
 	switch fate {
 	case model.Delivered, model.Duplicated, model.Reordered:
 	case model.LostOnWay:
 		r.IsLost = true
 	case model.NotSent: // an arrow would say that it left the node
-		r.To, r.Text = "", "for "+phrase.NodeID(peer)+" is not sent"
+		r.To, r.Text = "", "for "+phrase.NodeID(b, peer)+" is not sent"
 	default:
 		r.IsUnconfirmed = true
 	}
@@ -169,7 +169,7 @@ func (b *builder) cover(r, by *row) {
 	}
 }
 
-// finish adds the rows to s, which must be in order, and gives the nodes their names.
+// finish adds the rows to s, which must be in order.
 func (b *builder) finish(s *model.Scene) *model.Scene {
 	s.Steps = []model.SceneStep{}
 	for _, r := range b.rows {
@@ -182,14 +182,13 @@ func (b *builder) finish(s *model.Scene) *model.Scene {
 		unshift(s.Before)
 	}
 
-	nodenames.Restorer(b.Lives[0].Names).Scene(s)
-	nodenames.Restorer(screen.HexIDs(b.Group)).Scene(s)
 	slices.SortFunc(s.Nodes, func(x, y model.SceneNode) int { return compareNames(x.Node, y.Node) })
 	return s
 }
 
-func (b *builder) name(id model.NodeID) string {
-	return screen.HexIDs(b.Group).Replace(b.Lives[0].Names.Replace(id.String()))
+// NodeName returns the name of a node, or its ID as the screen shows it.
+func (b *builder) NodeName(id model.NodeID) string {
+	return cmp.Or(b.hexIDs[id.String()], b.Lives[0].NodeName(id))
 }
 
 // compareNames puts node9 before node10.

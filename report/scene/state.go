@@ -39,7 +39,7 @@ func (b *builder) findPlace(r *row, id model.NodeID) timeline.Proof {
 
 // readState returns the state of a node before a position. Each value is the newest, and not the highest: a faulty node may lower it.
 func (b *builder) readState(id model.NodeID, end timeline.Proof) model.SceneNode {
-	s := model.SceneNode{Node: id.String(), IsTermUnknown: true, IsCommitUnknown: true}
+	s := model.SceneNode{Node: b.NodeName(id), IsTermUnknown: true, IsCommitUnknown: true}
 	if !end.OK() {
 		return s
 	}

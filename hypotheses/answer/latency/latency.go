@@ -43,9 +43,9 @@ func Measure(t *timeline.Timeline, g *model.Group, f timeline.Filter) *model.Lat
 	l.Median, l.P99 = summarize(collect(sample, commitLatency))
 	l.StartsAtSend = holdsForMost(sample, func(w *timeline.Write) bool { return w.StartsAtSend })
 	l.EndsAtQuorum = holdsForMost(sample, func(w *timeline.Write) bool { return w.EndsAtQuorum })
-	l.Steps, l.Nodes = tabulate(sample)
-	l.Slow, l.SlowFollowers = explainSlow(sample, l, g), listSlowFollowers(sample, l)
-	l.Slowdown = findSlowdown(writes, l.Resolution)
+	l.Steps, l.Nodes = tabulate(t, sample)
+	l.Slow, l.SlowFollowers = explainSlow(t, sample, l, g), listSlowFollowers(t, sample, l)
+	l.Slowdown = findSlowdown(t, writes, l.Resolution)
 	return l
 }
 
@@ -169,7 +169,7 @@ func tabulateNodes(writes []*timeline.Write) table {
 }
 
 // tabulate returns the steps along the paths of the quorums, and those of each node.
-func tabulate(writes []*timeline.Write) (steps, nodes []model.StepLatency) {
+func tabulate(namer model.Namer, writes []*timeline.Write) (steps, nodes []model.StepLatency) {
 	paths := table{}
 	for _, w := range writes {
 		for _, s := range w.Steps {
@@ -178,7 +178,7 @@ func tabulate(writes []*timeline.Write) (steps, nodes []model.StepLatency) {
 			r.onPath++
 		}
 	}
-	return paths.listRows(), tabulateNodes(writes).listRows()
+	return paths.listRows(namer), tabulateNodes(writes).listRows(namer)
 }
 
 // listKeys returns the keys in the order of the steps, and then of the nodes.
@@ -189,11 +189,11 @@ func (t table) listKeys() []rowKey {
 	})
 }
 
-func (t table) listRows() (rows []model.StepLatency) {
+func (t table) listRows(namer model.Namer) (rows []model.StepLatency) {
 	for _, key := range t.listKeys() {
 		r := model.StepLatency{Step: key.step, Count: len(t[key].times), OnPath: t[key].onPath}
 		if key.node != 0 {
-			r.Node = key.node.String()
+			r.Node = namer.NodeName(key.node)
 		}
 		r.Median, r.P99 = summarize(t[key].times)
 		rows = append(rows, r)

@@ -16,7 +16,7 @@ func slowAbove(l *model.Latency) time.Duration {
 
 // explainSlow returns where the slow writes of a sample spend their time, or nil if none is slow. It adds up their times, so one stall of
 // a second outweighs many delays of 20 ms.
-func explainSlow(sample []*timeline.Write, l *model.Latency, g *model.Group) *model.SlowWrites {
+func explainSlow(namer model.Namer, sample []*timeline.Write, l *model.Latency, g *model.Group) *model.SlowWrites {
 	slow := slices.DeleteFunc(slices.Clone(sample), func(w *timeline.Write) bool { return w.Latency < slowAbove(l) })
 	if len(slow) == 0 {
 		return nil
@@ -47,7 +47,7 @@ func explainSlow(sample []*timeline.Write, l *model.Latency, g *model.Group) *mo
 	// A node with less than a hundredth of that time merely took part in a write that was slow elsewhere.
 	for _, n := range slices.Sorted(maps.Keys(nodes)) {
 		if byNode[rowKey{x.Step, n}] > byStep[x.Step]/100 {
-			x.Nodes = append(x.Nodes, n.String())
+			x.Nodes = append(x.Nodes, namer.NodeName(n))
 		}
 	}
 	return x
@@ -58,7 +58,7 @@ const fewestSlowResponses = 3
 
 // listSlowFollowers returns the followers that keep taking much longer to respond than the same writes take to commit. Their figures cover
 // only those responses.
-func listSlowFollowers(sample []*timeline.Write, l *model.Latency) []model.StepLatency {
+func listSlowFollowers(namer model.Namer, sample []*timeline.Write, l *model.Latency) []model.StepLatency {
 	t, isCounted := table{}, map[timeline.Proof]bool{}
 	for _, w := range sample {
 		for _, link := range w.Links {
@@ -73,5 +73,5 @@ func listSlowFollowers(sample []*timeline.Write, l *model.Latency) []model.StepL
 	}
 
 	maps.DeleteFunc(t, func(_ rowKey, r *row) bool { return len(r.times) < fewestSlowResponses })
-	return t.listRows()
+	return t.listRows(namer)
 }

@@ -29,10 +29,10 @@ const (
 )
 
 // findSlowdown returns the rise of the latency that lasts until the last commit, or nil.
-func findSlowdown(writes *cache, resolution time.Duration) *model.Slowdown {
+func findSlowdown(namer model.Namer, writes *cache, resolution time.Duration) *model.Slowdown {
 	numbers := favourRecent(writes.Len())
 	least := max(leastRise, slowFactor*resolution)
-	return cmp.Or(newSeries(writes, numbers, false).findRise(least), newSeries(writes, numbers, true).findRise(least))
+	return cmp.Or(newSeries(writes, numbers, false).findRise(namer, least), newSeries(writes, numbers, true).findRise(namer, least))
 }
 
 // applyLatency is the time until the leader has applied a write.
@@ -88,7 +88,7 @@ func (s *series) percentile(from, to, percent int) time.Duration {
 }
 
 // findRise returns nil unless the figure has risen by least or more, and stayed there.
-func (s *series) findRise(least time.Duration) *model.Slowdown {
+func (s *series) findRise(namer model.Namer, least time.Duration) *model.Slowdown {
 	n := len(s.values)
 	if n < 2*fewestCommits {
 		return nil
@@ -103,7 +103,7 @@ func (s *series) findRise(least time.Duration) *model.Slowdown {
 	halfway := time.Duration(math.Sqrt(float64(max(base, least/slowFactor)) * float64(level)))
 	for _, threshold := range []time.Duration{level / 2, halfway} {
 		if first := s.findCrossing(threshold); s.hasRisenAt(first, level, least) {
-			return s.describeRise(first, threshold)
+			return s.describeRise(namer, first, threshold)
 		}
 	}
 	return nil
@@ -145,7 +145,7 @@ func (s *series) hasRisenAt(first int, level, least time.Duration) bool {
 	return isSeveralfold && isDistinct && hasLasted
 }
 
-func (s *series) describeRise(first int, threshold time.Duration) *model.Slowdown {
+func (s *series) describeRise(namer model.Namer, first int, threshold time.Duration) *model.Slowdown {
 	n, from := len(s.values), max(0, first-recentCommits)
 	rise := &model.Slowdown{Since: s.findFirstSlow(first, threshold).Start.Time().String(), IncludesApply: s.includesApply,
 		Before: s.percentile(from, first, 50), After: s.percentile(first, n, 50), Steps: []model.SlowStep{}}
@@ -162,7 +162,7 @@ func (s *series) describeRise(first int, threshold time.Duration) *model.Slowdow
 
 		// A step with a quarter of the rise may be its origin: a slow follower also makes appends queue in front of it.
 		if 4*(x.After-x.Before) >= rise.After-rise.Before {
-			x.Nodes = nodes.listSlowNodes(&x)
+			x.Nodes = nodes.listSlowNodes(namer, &x)
 			rise.Steps = append(rise.Steps, x)
 		}
 	}
@@ -216,7 +216,7 @@ func listSeparated(before, after []*timeline.Write) (steps []model.LatencyStep) 
 
 // listSlowNodes returns the nodes on which a step has risen by at least half as much as along the quorum's path. A step that
 // spans the leader and its links has none.
-func (t table) listSlowNodes(x *model.SlowStep) []string {
+func (t table) listSlowNodes(namer model.Namer, x *model.SlowStep) []string {
 	if x.Step.Includes(model.ReplicationStep) {
 		return []string{}
 	}
@@ -234,7 +234,7 @@ func (t table) listSlowNodes(x *model.SlowStep) []string {
 	nodes := []string{}
 	for _, n := range slices.Compact(order) {
 		if sums[n] >= (x.Before+x.After)/2 {
-			nodes = append(nodes, n.String())
+			nodes = append(nodes, namer.NodeName(n))
 		}
 	}
 	return nodes

@@ -105,6 +105,9 @@ type run struct {
 	comparedReigns             int  // see checkSharedIndex
 }
 
+// NodeName implements [model.Namer].
+func (r *run) NodeName(id model.NodeID) string { return r.timeline.NodeName(id) }
+
 // An accusation identifies a breach.
 type accusation struct {
 	*invariant
@@ -177,7 +180,7 @@ func (r *run) report(b Breach) {
 	key := accusation{b.invariant, slices.Min(b.Nodes), slices.Max(b.Nodes)}
 	if first := r.found[key]; first != nil {
 		if b.isConclusive && !first.isConclusive && first.Count < first.least {
-			b.render()
+			b.render(r)
 			first.At, first.Says, first.Lines, first.isConclusive = b.At, b.Says, b.Lines, true
 		}
 		first.Count++
@@ -186,14 +189,14 @@ func (r *run) report(b Breach) {
 
 	b.Count, b.Life, b.Advice = 1, r.timeline.Life, cmp.Or(b.Advice, b.invariant)
 	b.Basis = cmp.Or(b.Basis, b.invariant.Basis, model.ProvenBasis)
-	b.render()
+	b.render(r)
 	put(&r.found, key, &b)
 	r.Breaches = append(r.Breaches, &b)
 }
 
 // render puts a breach into words, and adds the lines that its values come from.
-func (b *Breach) render() {
-	values := say.Values{"node": say.Nodes(b.Nodes), "leader": say.Clause("leader {}", say.ID(b.Nodes[0]))}
+func (b *Breach) render(namer model.Namer) {
+	values := say.Values{"node": say.Nodes(namer, b.Nodes), "leader": say.Clause("leader {}", say.ID(namer, b.Nodes[0]))}
 	maps.Copy(values, b.values)
 
 	// A breach stands even if its sentence lacks a value.

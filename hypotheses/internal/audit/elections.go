@@ -177,7 +177,7 @@ func (r *run) checkLeaders() {
 	for _, x := range append(found, r.rivals...) {
 		nodes := []model.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
 		r.report(Breach{invariant: twoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
-			values: say.Values{"term": say.Term(x.b.at, x.term), "first": say.Node(x.a.candidate), "second": say.Node(x.b.candidate)},
+			values: say.Values{"term": say.Term(x.b.at, x.term), "first": say.Node(r, x.a.candidate), "second": say.Node(r, x.b.candidate)},
 			Lines:  []markedLine{mark(x.a.at, "{first} leads term {term}"), mark(x.b.at, "{second} leads term {term}")}})
 	}
 }

@@ -88,7 +88,7 @@ func (r *run) reportMajorityLoss(previous *Result, starts []timeline.Proof, surv
 	for _, start := range starts {
 		if held := previous.lastHeld[start.Lane.Node]; held.at.OK() {
 			r.blameAs("{node} acknowledged entry {index}, but after a restart its log is empty", LogLost, start, unknown,
-				say.Values{"index": held.asIndex(), "survivor": say.Node(survivor.Lane.Node)},
+				say.Values{"index": held.asIndex(), "survivor": say.Node(r, survivor.Lane.Node)},
 				mark(held.at, "it acknowledged entry {index}"), mark(start, "it starts empty"), mark(survivor, "{survivor} has kept its log"))
 		}
 	}

@@ -117,7 +117,7 @@ func (r *run) quoteVotes(b *Breach) {
 		}
 
 		count++
-		values := say.Values{"voter": say.Node(g.reply.Lane.Node), "last": g.voterLog.asIndex()}
+		values := say.Values{"voter": say.Node(r, g.reply.Lane.Node), "last": g.voterLog.asIndex()}
 		says, _ := values.Fill("{voter} votes for it[[, with a log that reaches index {last}]]")
 		b.quote(g.reply, says)
 	}

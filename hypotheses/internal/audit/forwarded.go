@@ -66,7 +66,8 @@ func (r *run) checkForwardedAnswers() {
 		early[follower]++
 		if early[follower] >= repeated {
 			r.blameAs("follower {follower} acknowledged write {index} before leader {leader} had heard a majority accept it",
-				EarlyAnswer, answer.at, g.term, say.Values{"follower": say.ID(follower), "leader": say.ID(g.lane.Node), "index": answer.asIndex()},
+				EarlyAnswer, answer.at, g.term,
+				say.Values{"follower": say.ID(r, follower), "leader": say.ID(r, g.lane.Node), "index": answer.asIndex()},
 				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
 		}
 	}

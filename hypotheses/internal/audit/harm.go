@@ -205,7 +205,7 @@ func (r *run) checkSharedIndex(a, b *reign) {
 	r.comparedReigns++
 	if _, first := a.countWrites(second.value); first.value == second.value {
 		r.hasLostWrites = true
-		values := say.Values{"index": second.asIndex(), "first": a.describeAt(first.at), "second": b.describeAt(second.at)}
+		values := say.Values{"index": second.asIndex(), "first": a.describeAt(r, first.at), "second": b.describeAt(r, second.at)}
 		r.blameAs("two writes succeeded at index {index}, and the log can keep only one", WriteLost, second.at, b.term, values,
 			mark(first.at, "on {first}"), mark(second.at, "on {second}"))
 	}
@@ -229,8 +229,8 @@ func (g *reign) countWrites(from int64) (count int, lowest sighting) {
 }
 
 // describeAt names a reign by one of its lines.
-func (g *reign) describeAt(at timeline.Proof) say.Value {
-	return say.Clause("leader {} of term {}", say.ID(g.lane.Node), say.Term(at, g.term))
+func (g *reign) describeAt(namer model.Namer, at timeline.Proof) say.Value {
+	return say.Clause("leader {} of term {}", say.ID(namer, g.lane.Node), say.Term(at, g.term))
 }
 
 func sayLost(writes int) say.Value {
@@ -310,8 +310,8 @@ func (r *run) reportConflict(old, later entry) {
 
 	conflict := Breach{invariant: committedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at,
 		index: later.index, firstTerm: model.Term(old.term),
-		values: say.Values{"first": say.Node(a.Node), "reach": old.asIndex(), "earlier": old.asTerm(),
-			"second": say.Node(b.Node), "index": later.asIndex(), "term": later.asTerm()},
+		values: say.Values{"first": say.Node(r, a.Node), "reach": old.asIndex(), "earlier": old.asTerm(),
+			"second": say.Node(r, b.Node), "index": later.asIndex(), "term": later.asTerm()},
 		Lines: []markedLine{mark(old.at, "term {earlier} reaches entry {reach}"), mark(later.at, "committed with term {term}")}}
 	if later.index < r.committedTerms[old.term].low.value {
 		conflict.wording = "{first} committed entry {reach} of term {earlier}, " +

@@ -170,7 +170,7 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 
 	isCounted := broken == minorityCommit && majority.Reached(n.countMatches(index), len(voters))
 	if k := n.findHighMatch(index); isCounted && k != nil {
-		values["match"], values["peer"] = k.match.asIndex(), say.Node(k.peer)
+		values["match"], values["peer"] = k.match.asIndex(), say.Node(n, k.peer)
 		n.blame(overcountedCommit, k.match.at, n.reign.term, values,
 			mark(k.match.at, "too high"), mark(l.at, "it counts that copy"))
 	}

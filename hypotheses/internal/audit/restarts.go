@@ -221,7 +221,7 @@ func (n *node) checkVoteKept(voted sighting) {
 
 	s := lineAt(n.start)
 	if s.Has(model.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
-		n.blame(voteForgotten, n.start, s.term(), say.Values{"candidate": say.Node(voted.at.Event().To), "term": s.field(model.HasTerm)},
+		n.blame(voteForgotten, n.start, s.term(), say.Values{"candidate": say.Node(n, voted.at.Event().To), "term": s.field(model.HasTerm)},
 			mark(voted.at, "a vote for {candidate} in term {term}"), mark(n.start, "it restarts without a vote"))
 	}
 }

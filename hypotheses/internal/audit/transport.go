@@ -167,7 +167,7 @@ func (r *run) reportChange(p *timeline.Pairing, c change, field int) bool {
 	}
 
 	send, receipt, changed := p.From.Proof(int(c.send)), p.To.Proof(int(c.receipt)), fieldNames[p.Channel.Type][field]
-	values := say.Values{"count": say.Count(c.count), "type": say.Type(p.Channel.Type), "sender": say.Node(p.From.Node),
+	values := say.Values{"count": say.Count(c.count), "type": say.Type(p.Channel.Type), "sender": say.Node(r, p.From.Node),
 		"key": say.Words(changed.key), "got": say.Field(receipt, changed.bit), "want": say.Field(send, changed.bit)}
 	r.blame(messageChanged, receipt, int64(send.Event().Term), values, mark(send, ""), mark(receipt, "{key} should be {want}"))
 	return true

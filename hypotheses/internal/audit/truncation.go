@@ -175,7 +175,7 @@ func (n *node) store(l *line) {
 	}
 	if proof := n.proveCommitted(l, l.Last+1); proof != nil {
 		values := say.Values{"from": before.asIndex(), "to": l.field(model.HasLast), "index": say.Index(l.at, l.last()+1),
-			"committer": say.ID(proof[0].At.Lane.Node)}
+			"committer": say.ID(n, proof[0].At.Lane.Node)}
 		lines := append([]markedLine{mark(before.at, "its log ends at index {from}"), mark(l.at, "then at index {to}")}, proof...)
 		n.blame(committedTruncated, l.at, n.term.value, values, lines...)
 	}

@@ -194,7 +194,7 @@ func (n *node) reportOwnVote(granted, second timeline.Proof) {
 	if n.sharesTerms || n.lane.Adrift {
 		return
 	}
-	values := say.Values{"first": say.Words("itself"), "second": say.Node(granted.Event().To), "term": n.ownVote.asTerm()}
+	values := say.Values{"first": say.Words("itself"), "second": say.Node(n, granted.Event().To), "term": n.ownVote.asTerm()}
 	n.blame(doubleVote, second, n.ownVote.value, values,
 		mark(n.ownVote.at, "a vote for itself in term {term}"), mark(granted, "a vote for {second}"))
 }
@@ -224,7 +224,7 @@ func (n *node) castVote(b ballot, second vote) {
 	}
 
 	n.report(Breach{invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
-		values: say.Values{"first": say.Node(first.candidate), "second": say.Node(second.candidate), "term": say.Term(second.at, b.term)},
+		values: say.Values{"first": say.Node(n, first.candidate), "second": say.Node(n, second.candidate), "term": say.Term(second.at, b.term)},
 		Lines: []markedLine{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
 			mark(second.at, "a vote for {second} in term {term}")}})
 }
@@ -237,7 +237,7 @@ func (r *run) checkGrants() {
 			continue
 		}
 
-		values := say.Values{"candidate": say.Node(request.From), "last": request.field(model.HasIndex),
+		values := say.Values{"candidate": say.Node(r, request.From), "last": request.field(model.HasIndex),
 			"own": own.asIndex(), "own.term": own.asTerm()}
 		if request.logTerm() > 0 { // that of an empty log is a placeholder
 			values["last.term"] = request.field(model.HasLogTerm)

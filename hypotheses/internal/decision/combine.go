@@ -65,7 +65,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) model.Group {
 	g.Library = found.Library
 	g.MessageNames = found.MessageNames
 	for _, n := range found.Voters.All() {
-		g.Voters = append(g.Voters, n.String())
+		g.Voters = append(g.Voters, found.Timeline.NodeName(n))
 	}
 
 	if ev.Calls != nil && ev.Calls.Library != string(model.HashicorpRaft) { // that library calls the transport itself

@@ -40,9 +40,9 @@ func combineCalls(ev *Evidence) model.Group {
 			leaveTransportOpen(&g.Episodes[i])
 		}
 	}
-	addFollowed(&g, ev.Followed, test)
+	addFollowed(ev.Calls, &g, ev.Followed, test)
 
-	noteEarlyEnds(&g, calls.Instances)
+	noteEarlyEnds(ev.Calls, &g, calls.Instances)
 	ev.sumUp(&g)
 	if len(g.Episodes) == 0 {
 		run.doubtHealth(&g)
@@ -58,11 +58,11 @@ func combineCalls(ev *Evidence) model.Group {
 // endsEarly is the name of the note on a node that went on after its trace ends.
 const endsEarly = "trace-ends-early"
 
-func noteEarlyEnds(g *model.Group, instances []*calltrace.Instance) {
+func noteEarlyEnds(namer model.Namer, g *model.Group, instances []*calltrace.Instance) {
 	for _, n := range instances {
 		if n.EndsEarly {
 			summary, _ := say.Clause("the trace of {} ends {} early, so its later messages were not judged",
-				say.Node(n.ID), say.Shortfall(n)).Text()
+				say.Node(namer, n.ID), say.Shortfall(n)).Text()
 			g.Notes = append(g.Notes, model.Note{Name: endsEarly, Summary: summary, Evidence: []model.Quote{}})
 		}
 	}

@@ -164,9 +164,9 @@ var steps = map[string]step{
 
 	"addSymptoms":      changes(func(s *scene) { addSymptoms(&s.Group, &s.Other) }),
 	"askNoMoreOfTrace": changes(func(s *scene) { askNoMoreOfTrace(&s.Group) }),
-	"confirmSending":   changes(func(s *scene) { confirmSending(s.episode(), s.Loss, append(s.Losses, s.Loss)) }),
+	"confirmSending":   changes(func(s *scene) { confirmSending(s.Calls.Names, s.episode(), s.Loss, append(s.Losses, s.Loss)) }),
 	"addFollowed": changes(func(s *scene) {
-		addFollowed(&s.Group, follow.Findings{Deviations: []model.Deviation{s.Loss.Deviation}}, s.Group.TestRun.Outcome)
+		addFollowed(s.Calls.Names, &s.Group, follow.Findings{Deviations: []model.Deviation{s.Loss.Deviation}}, s.Group.TestRun.Outcome)
 	}),
 	"closeWithCommits": changes(func(s *scene) {
 		closeWithCommits(&s.Group, &statuses.CommitRise{Since: check.Moment{Time: s.Claim.Since, Line: &model.Where{}}})
@@ -178,7 +178,7 @@ var steps = map[string]step{
 	"findLongWait":  func(s *scene) any { return findLongWait(s.Group.Replay) },
 	"addDeviation":  func(s *scene) any { return len(addDeviation(s.Group.Replay.Deviations, s.Loss.Deviation)) },
 	"weighLoss":     func(s *scene) any { return weighLoss(s.Loss, s.episode(), s.Group.TestRun.Outcome) },
-	"isBlockedBy":   func(s *scene) any { return isBlockedBy(s.episode(), s.Loss) },
+	"isBlockedBy":   func(s *scene) any { return isBlockedBy(s.Calls.Names, s.episode(), s.Loss) },
 	"mergeFollowed": func(s *scene) any {
 		return mergeFollowed(s.Group.Replay.Deviations, []model.Deviation{s.Loss.Deviation})[0].Rule
 	},
@@ -238,7 +238,9 @@ var steps = map[string]step{
 	"preferSymptoms": changes(func(s *scene) {
 		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: s.logEnd()}}, check.Endings{}, false)
 	}),
-	"addLosses":      changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, model.NoTest) }),
+	"addLosses": changes(func(s *scene) {
+		addFollowed(s.Calls.Names, &s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, model.NoTest)
+	}),
 	"requireCommits": changes(func(s *scene) { s.End = *requireCommits(&s.End, s.Pack) }),
 	"MergeOpenraft": changes(func(s *scene) {
 		ends := check.Endings{}

@@ -139,7 +139,7 @@ func sayRepeats(d *model.Deviation) string {
 	case d.Earlier != "":
 		return "Earlier: " + d.Earlier
 	case d.Count > 1:
-		seen, _ := say.Clause("Seen {}, on {}.", say.Times(d.Count), say.Named(d.Nodes)).Text()
+		seen, _ := say.Clause("Seen {}, on {}.", say.Times(d.Count), say.Input(phrase.Nodes(d.Nodes))).Text()
 		return seen
 	}
 	return ""

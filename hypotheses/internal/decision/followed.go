@@ -15,15 +15,15 @@ import (
 // addFollowed adds what the probes in the user's code have found to a group with the deviations of its calls.
 //
 // A probe detects nothing. It says where a message was last seen, once an episode shows that message lost.
-func addFollowed(g *model.Group, found follow.Findings, test model.TestOutcome) {
+func addFollowed(namer model.Namer, g *model.Group, found follow.Findings, test model.TestOutcome) {
 	var added []model.Deviation
 	isStalled := slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 
 	for _, loss := range found.Losses {
 		var blocked *model.Episode
 		for i := range g.Episodes {
-			if e := &g.Episodes[i]; e.IsOngoing() && isBlockedBy(e, loss) {
-				confirmSending(e, loss, found.Losses)
+			if e := &g.Episodes[i]; e.IsOngoing() && isBlockedBy(namer, e, loss) {
+				confirmSending(namer, e, loss, found.Losses)
 				blocked = e
 			}
 		}
@@ -69,7 +69,7 @@ func weighLoss(loss follow.Loss, blocked *model.Episode, test model.TestOutcome)
 }
 
 // isBlockedBy reports whether the writes or the election of an episode wait for the lost messages.
-func isBlockedBy(e *model.Episode, loss follow.Loss) bool {
+func isBlockedBy(namer model.Namer, e *model.Episode, loss follow.Loss) bool {
 	point := cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint)
 
 	switch loss.Type {
@@ -84,25 +84,25 @@ func isBlockedBy(e *model.Episode, loss follow.Loss) bool {
 		if len(e.Followers) == 0 {
 			return point != ""
 		}
-		return slices.ContainsFunc(e.Followers, func(f model.Place) bool { return f.Status != "passed" && concerns(loss, f) })
+		return slices.ContainsFunc(e.Followers, func(f model.Place) bool { return f.Status != "passed" && concerns(namer, loss, f) })
 	}
 	return false
 }
 
 // concerns reports whether a loss has the message that the entry waits for at a follower.
-func concerns(loss follow.Loss, f model.Place) bool {
+func concerns(namer model.Namer, loss follow.Loss, f model.Place) bool {
 	// A leader repeats a paused probe only after the response to a heartbeat, so the ledger follows those too.
 	if loss.Type.IsResponse() {
 		lacksAppend := f.Gate == "sent" || f.Gate == "received"
-		return !lacksAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return l.From.String() == f.Node })
+		return !lacksAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return namer.NodeName(l.From) == f.Node })
 	}
 
 	hasAppend := f.Gate == "answered" || f.Gate == "heard"
-	return !hasAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return l.To.String() == f.Node })
+	return !hasAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return namer.NodeName(l.To) == f.Node })
 }
 
 // confirmSending records that the messages that e misses were sent, if the probes saw that for all its followers.
-func confirmSending(e *model.Episode, loss follow.Loss, all []follow.Loss) {
+func confirmSending(namer model.Namer, e *model.Episode, loss follow.Loss, all []follow.Loss) {
 	if cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) != catalogue.NoDelivery.Name {
 		return
 	}
@@ -114,7 +114,9 @@ func confirmSending(e *model.Episode, loss follow.Loss, all []follow.Loss) {
 	}
 
 	for _, f := range e.Followers {
-		isSent := func(o follow.Loss) bool { return o.Side == follow.AfterSend && isBlockedBy(e, o) && concerns(o, f) }
+		isSent := func(o follow.Loss) bool {
+			return o.Side == follow.AfterSend && isBlockedBy(namer, e, o) && concerns(namer, o, f)
+		}
 		if f.IsSendUnseen && f.Status != "down" && !slices.ContainsFunc(all, isSent) {
 			return
 		}

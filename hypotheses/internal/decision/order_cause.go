@@ -117,7 +117,7 @@ func (t *trial) suffices(l *check.Lead) bool {
 	if l.Effect != check.StopsLoop || t.stall == nil || t.stall.FailurePoint == nil {
 		return true
 	}
-	isLeader := slices.ContainsFunc(l.Touched, func(id model.NodeID) bool { return id.String() == generic.Deref(t.stall.Leader) })
+	isLeader := slices.ContainsFunc(l.Touched, func(id model.NodeID) bool { return t.Names.NodeName(id) == generic.Deref(t.stall.Leader) })
 	return isLeader || t.stallPoint() == catalogue.ApplyStalled.Name || t.LacksQuorumWithout(t.listStopped())
 }
 
@@ -172,8 +172,9 @@ func (t *trial) isStalledAt(nodes []model.NodeID) bool {
 		return false
 	}
 	return slices.ContainsFunc(nodes, func(id model.NodeID) bool {
-		isBehind := slices.ContainsFunc(t.stall.Followers, func(f model.Place) bool { return f.Node == id.String() && f.Status != "passed" })
-		return isBehind || t.stall.Leader == nil || *t.stall.Leader == id.String()
+		isBehind := slices.ContainsFunc(t.stall.Followers,
+			func(f model.Place) bool { return f.Node == t.Names.NodeName(id) && f.Status != "passed" })
+		return isBehind || t.stall.Leader == nil || *t.stall.Leader == t.Names.NodeName(id)
 	})
 }
 

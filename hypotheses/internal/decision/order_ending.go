@@ -66,7 +66,7 @@ func (t *trial) isHalted(causes []*check.Lead) bool {
 
 // outlives reports whether the cluster went on after the panic of l. That ends only the nodes of its own process.
 func (t *trial) outlives(l *check.Lead) bool {
-	isRemote := slices.ContainsFunc(t.Remote, func(n model.NodeID) bool { return n.String() == l.Node })
+	isRemote := slices.ContainsFunc(t.Remote, func(n model.NodeID) bool { return t.Names.NodeName(n) == l.Node })
 	return isRemote || t.LastCommit > l.Until || time.Duration(t.LastCall[t.Leader]-l.Until) > survival
 }
 

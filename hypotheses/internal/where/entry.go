@@ -53,7 +53,7 @@ func (e *Entry) Begin() timeline.Proof {
 
 // Describe returns a voter's progress in the report's form, without evidence.
 func (e *Entry) Describe(p *timeline.Place) model.Place {
-	out := model.Place{Node: p.Node.String(), Leader: p.Leader, Voter: e.Voters.Has(p.Node), Logged: p.Lane != nil,
+	out := model.Place{Node: e.Timeline.NodeName(p.Node), Leader: p.Leader, Voter: e.Voters.Has(p.Node), Logged: p.Lane != nil,
 		Passed: make([]string, 0, timeline.NumGates), Evidence: []model.Quote{}, Traffic: e.Timeline.Traffic(e.Stall, p, e.Patience)}
 	for g := timeline.Sent; g < p.Stop; g++ {
 		out.Passed = append(out.Passed, g.String())

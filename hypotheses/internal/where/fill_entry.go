@@ -16,7 +16,7 @@ import (
 func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 	p := &Path{}
 	absent, why := e.findAbsentMajority()
-	noLog := say.Format("node {}'s log was not provided", say.ID(e.Stall.Tenure.Leader))
+	noLog := say.Format("node {}'s log was not provided", say.ID(e.Timeline, e.Stall.Tenure.Leader))
 
 	// Without the leader's log, only a follower's receipt shows that the entry was sent.
 	if e.someFollowerPasses(timeline.Sent) {
@@ -85,7 +85,7 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 
 	switch down := e.DownVoters(); {
 	case r.Point == nil && e.LacksQuorumWithout(slices.Concat(down, ended)):
-		p.leaveOpen(min(r.From, timeline.Received), timeline.Matched, sayOf(ended, endsEarly))
+		p.leaveOpen(min(r.From, timeline.Received), timeline.Matched, sayOf(e.Timeline, ended, endsEarly))
 
 		// A log that never has a response may also be silent while its node receives appends.
 		hidesResponses := func(v *timeline.Place) bool { return v.Lane.Prints(timeline.Out, model.MsgAppResp) == 0 }
@@ -98,9 +98,9 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 
 	case r.Point == nil:
 	case r.Gate == timeline.Heard && !e.LacksQuorumWithout(e.stoppedExcept(r.Gate, ended)): // a last response may die with its process
-		p.leaveOpen(timeline.Heard, timeline.Matched, sayOf(ended, endsEarly))
+		p.leaveOpen(timeline.Heard, timeline.Matched, sayOf(e.Timeline, ended, endsEarly))
 	case r.Gate == timeline.Received && !e.LacksQuorumWithout(e.stoppedExcept(r.Gate, refusing)):
-		p.leaveOpen(timeline.Received, timeline.Matched, sayOf(refusing,
+		p.leaveOpen(timeline.Received, timeline.Matched, sayOf(e.Timeline, refusing,
 			"{node} {refuses|refuse} connections; to find out whether {it is|they are} down or unreachable, check {its|their} own log"))
 		p.set(unreached, timeline.Answered, timeline.Heard)
 	}
@@ -117,10 +117,6 @@ func (e *Entry) pendingWhy(g timeline.Gate) string {
 }
 
 // sayOf fills a template with the nodes of some places.
-func sayOf(places []*timeline.Place, template say.Phrase) string {
-	var names []string
-	for _, p := range places {
-		names = append(names, p.Node.String())
-	}
-	return say.ForNodes(template, names)
+func sayOf(namer model.Namer, places []*timeline.Place, template say.Phrase) string {
+	return say.ForIDs(namer, template, NodesOf(places))
 }

@@ -72,7 +72,7 @@ func (end End) findLeader() *timeline.Tenure {
 // follow returns the path of an entry that has not committed yet, however briefly it has waited.
 func (end End) follow(s *timeline.Stall) *Path {
 	entry := Follow(end.Timeline, s, end.Patience)
-	e := &model.Episode{Leader: new(s.Tenure.Leader.String()), Term: new(uint64(s.Tenure.Term)),
+	e := &model.Episode{Leader: new(end.Timeline.NodeName(s.Tenure.Leader)), Term: new(uint64(s.Tenure.Term)),
 		Index: new(uint64(s.Tenure.Lane.Logged(s.Index)))}
 	for i := range entry.Places {
 		e.Followers = append(e.Followers, entry.Describe(&entry.Places[i]))

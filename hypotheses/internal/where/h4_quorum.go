@@ -42,13 +42,13 @@ func isAbsent(p *timeline.Place) bool {
 // findAbsentMajority returns the voters that have stopped, are silent or never appear, if no quorum can form without them.
 func (e *Entry) findAbsentMajority() (absent []*timeline.Place, why string) {
 	if down := e.DownVoters(); e.LacksQuorumWithout(down) {
-		return down, sayOf(down, "{node} {is|are} down, so no quorum can form")
+		return down, sayOf(e.Timeline, down, "{node} {is|are} down, so no quorum can form")
 	}
 	if absent := e.AbsentVoters(); e.LacksQuorumWithout(absent) {
-		return absent, sayOf(absent, "{node} {is|are} stopped, paused or blocked, so no quorum can form")
+		return absent, sayOf(e.Timeline, absent, "{node} {is|are} stopped, paused or blocked, so no quorum can form")
 	}
 	if ghosts := e.GhostVoters(); e.LacksQuorumWithout(ghosts) {
-		return ghosts, sayOf(ghosts, "the configuration includes {node}, which never {appears|appear}")
+		return ghosts, sayOf(e.Timeline, ghosts, "the configuration includes {node}, which never {appears|appear}")
 	}
 	return nil, ""
 }

@@ -39,7 +39,7 @@ func (f Facts) Fill(template string) string {
 		}
 
 		if isOfNodes(name) {
-			return phrase.Values{Nodes: f.Nodes}.Fill(p)
+			return phrase.Values{Nodes: f.Nodes, Who: phrase.SomeNodeIDs(f.Nodes)}.Fill(p)
 		}
 		if term, ok := findTerm(name, f.Library); ok {
 			return term

@@ -62,7 +62,7 @@ var stacks = map[string]stack{
 		{"internal/input/crash"},
 		{"internal/input/testfail", "internal/input/journal"},
 		{"internal/base/process/interrupt", "internal/base/process/spool", "internal/catalog/tested", "internal/input/testrecord"},
-		{"internal/catalog/mistakes", "internal/input/nodenames", "internal/input/stacks",
+		{"internal/catalog/mistakes", "internal/input/stacks",
 			"internal/trace/calltrace", "internal/command/pipestatus", "cluster"},
 		{"report/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.

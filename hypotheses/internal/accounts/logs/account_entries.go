@@ -88,7 +88,7 @@ func (in *input) newStallSpan(s stall) *span {
 	}
 
 	if who := in.leaderlessNodes(); r.Stall.Open && r.term() == in.lastLeaderTerm() && len(who) > 0 {
-		r.Says += say.Format("; then {} left without a leader", sayAre(who))
+		r.Says += say.Format("; then {} left without a leader", sayAre(in, who))
 	}
 	if len(s) > 1 {
 		r.Says += say.Format("; the stall spans terms {} to {}", first.sayTerm(), last.sayTerm())

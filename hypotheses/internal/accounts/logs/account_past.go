@@ -129,7 +129,7 @@ func (in *input) readDisturbance(p period, d timeline.Disturbance) *span {
 	s.At, s.entries, s.vacancies, s.absences = in.inLife(s.At), nil, nil, nil
 
 	if d.Node != 0 {
-		s.Says = say.Format("node {} did not keep up with the leader for {}", say.ID(d.Node), sayLength(d))
+		s.Says = say.Format("node {} did not keep up with the leader for {}", say.ID(in, d.Node), sayLength(d))
 		return s
 	}
 
@@ -171,7 +171,7 @@ func (in *input) endEarlierRun(spans []*span) (ended []*span) {
 			ten := in.lastTenure()
 			s.To = momentAt(ten.Lane.Proof(ten.Begin))
 			if s.fault() == causes.NodeDown {
-				s.Says = say.Format("{} {} down until the cluster started again", say.Nodes(s.Nodes), say.Plural(len(s.Nodes), "was", "were"))
+				s.Says = say.Format("{} {} down until the cluster started again", say.Nodes(in, s.Nodes), say.Plural(len(s.Nodes), "was", "were"))
 			}
 		}
 		ended = append(ended, s)

@@ -23,10 +23,10 @@ var blockedPoints = map[string]*catalogue.Hypothesis{
 }
 
 // isOfLeader reports whether v keeps the leader of a stall from counting acknowledgements, or from committing. s may be nil.
-func (v *violation) isOfLeader(s *timeline.Stall) bool {
+func (v *violation) isOfLeader(namer model.Namer, s *timeline.Stall) bool {
 	h := blockedPoints[v.Name]
 	isOfCounting := h == catalogue.NoCommitAdvance || h == catalogue.NoQuorum
-	return isOfCounting && s != nil && termAt(v.At) == s.Tenure.Term && slices.Contains(v.Nodes, s.Tenure.Leader.String())
+	return isOfCounting && s != nil && termAt(v.At) == s.Tenure.Term && slices.Contains(v.Nodes, namer.NodeName(s.Tenure.Leader))
 }
 
 // findBlocking returns the impossible state of a stall's leader, and the step at which that stops the entry. located is the ledger's.
@@ -34,7 +34,7 @@ func (in *input) findBlocking(s *timeline.Stall, located *catalogue.Hypothesis) 
 	point = located
 	for _, v := range in.violations {
 		switch {
-		case !v.isOfLeader(s):
+		case !v.isOfLeader(in, s):
 		case v.Name != causes.ProgressBroken:
 			// A leader that has lost its own entries cannot commit them, whatever its messages then do.
 			if found == nil || found.Name != causes.LogRegressed {
@@ -66,7 +66,7 @@ func (s *span) confirmBlocked(h *catalogue.Hypothesis, proof []model.Quote) {
 func (in *input) listBlockedByViolations() (spans []*span) {
 	for _, v := range in.violations {
 		h := blockedPoints[v.Name]
-		if h == nil || slices.ContainsFunc(in.listStalledEntries(), func(c *stalledEntry) bool { return v.isOfLeader(c.Stall) }) {
+		if h == nil || slices.ContainsFunc(in.listStalledEntries(), func(c *stalledEntry) bool { return v.isOfLeader(in, c.Stall) }) {
 			continue
 		}
 
@@ -89,7 +89,7 @@ func (in *input) followBlockedEntry(v *violation) *span {
 		if ten.Lane != v.At.Lane || v.At.I < ten.Begin || v.At.I >= ten.End {
 			continue
 		}
-		if stall, ok := ten.Waiting(); ok && v.isOfLeader(&stall) {
+		if stall, ok := ten.Waiting(); ok && v.isOfLeader(in, &stall) {
 			return in.follow(&stall).newConfirmedSpan()
 		}
 	}

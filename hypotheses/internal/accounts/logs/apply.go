@@ -52,7 +52,7 @@ func (in *input) findApplyStalls() (spans []*span) {
 		case !ok:
 			spans, applying = append(spans, in.findSkippedEntries(l)...), append(applying, l)
 		case !a.IsSampled && !a.absence.OK():
-			what := say.Format("that node {} applies committed entry {}", say.ID(l.Node), sayIndex(a.CommitBy, a.Commit))
+			what := say.Format("that node {} applies committed entry {}", say.ID(in, l.Node), sayIndex(a.CommitBy, a.Commit))
 			spans = append(spans, in.restOn(in.newApplySpan([]applyStall{a}), a.absence, what)...)
 		case a.Open:
 			open = append(open, a)
@@ -75,12 +75,12 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 
 	var r *span
 	if k < 0 {
-		r = in.newDegraded(a.CommitBy, nil, a.describe())
+		r = in.newDegraded(a.CommitBy, nil, a.describe(in))
 		if !a.Unstored.OK() {
 			r.stopMember(timeline.Applied, role.Lead)
 		}
 	} else {
-		r = in.newSpan(check.Down, a.CommitBy, role.Term, a.describe())
+		r = in.newSpan(check.Down, a.CommitBy, role.Term, a.describe(in))
 		r.Index = in.reportIndex(a.Applied + 1)
 		r.setLeader(role.Lead)
 		in.confirm(r, catalogue.ApplyStalled)
@@ -101,8 +101,8 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 	return r
 }
 
-func (a applyStall) describe() string {
-	n, commit, applied := say.ID(a.lane.Node), sayIndex(a.CommitBy, a.Commit), sayIndex(a.AppliedBy, a.Applied)
+func (a applyStall) describe(namer model.Namer) string {
+	n, commit, applied := say.ID(namer, a.lane.Node), sayIndex(a.CommitBy, a.Commit), sayIndex(a.AppliedBy, a.Applied)
 	switch {
 	case a.Hang.Last.OK():
 		return say.Format("node {} commits entry {} but does not apply it, and its Raft loop stops logging", n, commit)
@@ -155,7 +155,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 	}
 
 	first := skips[0]
-	node, entry := say.ID(l.Node), sayIndex(first.Pending, first.Index)
+	node, entry := say.ID(in, l.Node), sayIndex(first.Pending, first.Index)
 	summary := say.Format("node {} skips committed entry {}", node, entry)
 	if len(skips) > 1 {
 		summary += say.Format(" and at least {} more", say.Count(len(skips)-1))
@@ -190,7 +190,7 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*span {
 
 	at := skips[0].Applied
 	r := in.newSpan(check.Open, at, termAt(at),
-		say.Format("no line shows that node {} applies committed entry {}", say.ID(l.Node), sayIndex(at, skips[0].Index)))
+		say.Format("no line shows that node {} applies committed entry {}", say.ID(in, l.Node), sayIndex(at, skips[0].Index)))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
 		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
@@ -216,7 +216,7 @@ func (in *input) findUnnotifiedClients() []*span {
 		return nil
 	}
 
-	summary := say.Format("leader {} keeps applying entries, but its clients time out ({})", say.ID(l.Node), say.Times(timeouts))
+	summary := say.Format("leader {} keeps applying entries, but its clients time out ({})", say.ID(in, l.Node), say.Times(timeouts))
 	r := in.newSpan(check.Down, first, ten.Term, summary,
 		cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
@@ -232,7 +232,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	for _, l := range lanes {
 		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
 			summary := say.Format("a client of node {} waits for entry {}, which has been applied, and is never notified",
-				say.ID(l.Node), sayIndex(w, w.Event().Index))
+				say.ID(in, l.Node), sayIndex(w, w.Event().Index))
 			waiters = append(waiters, w)
 			found = append(found, cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})
@@ -273,7 +273,7 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 	}
 
 	summary := say.Format("{} fails to apply entries ({})[[, beginning with entry {}]]",
-		say.Node(l.Node), say.Times(len(fails)), say.Field(first, model.HasIndex))
+		say.Node(in, l.Node), say.Times(len(fails)), say.Field(first, model.HasIndex))
 	r := in.newSpan(check.Down, first, 0, summary,
 		cause{causes.StateMachineBlocked, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
@@ -310,10 +310,10 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 			who = append(who, f.Node)
 			if len(who) == 1 {
 				first, proof = lag, absence
-				lines = in.quote(lag.Committed, "leader {} commits entry {}", say.ID(ten.Leader), sayIndex(lag.Committed, lag.Index))
+				lines = in.quote(lag.Committed, "leader {} commits entry {}", say.ID(in, ten.Leader), sayIndex(lag.Committed, lag.Index))
 			}
 			lines = check.AddQuotes(lines,
-				in.quote(lag.Receipt, "node {} still receives the leader's messages but has not committed it", say.ID(f.Node))...)
+				in.quote(lag.Receipt, "node {} still receives the leader's messages but has not committed it", say.ID(in, f.Node))...)
 		}
 	}
 
@@ -323,7 +323,7 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 
 	entry := sayIndex(first.Committed, first.Index)
 	summary := say.Format("{} stored entry {}, which leader {} has committed, but {} not commit it",
-		say.Nodes(who), entry, say.ID(ten.Leader), say.Plural(len(who), "does", "do"))
+		say.Nodes(in, who), entry, say.ID(in, ten.Leader), say.Plural(len(who), "does", "do"))
 	if e := first.Receipt.Event(); e.Has(model.HasCommit) && e.Commit < first.Index {
 		summary += say.Format("; the leader's messages still carry commit index {}", say.Field(first.Receipt, model.HasCommit))
 	}
@@ -341,7 +341,7 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		in.confirm(r, catalogue.ApplyStalled)
 	}
 	verb := say.Plural(len(who), "commits", "commit")
-	return in.restOn(r, proof, say.Format("that {} {} entry {}", say.Nodes(who), verb, entry))
+	return in.restOn(r, proof, say.Format("that {} {} entry {}", say.Nodes(in, who), verb, entry))
 }
 
 // areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or

@@ -17,7 +17,7 @@ func explainUnapplied(x symptom) explanation {
 	for _, a := range x.unapplied {
 		found = append(found, x.in.applyStallCause(a))
 	}
-	return explanation{causes: mergeCauses(found)}
+	return explanation{causes: mergeCauses(x.in, found)}
 }
 
 func (in *input) applyStallCause(a applyStall) cause {
@@ -31,9 +31,9 @@ func (in *input) applyStallCause(a applyStall) cause {
 	if a.Failed.OK() {
 		lines = append(lines, in.cite(a.Failed, a.Failed.Event().Text)...)
 	}
-	lines = append(lines, in.quote(a.Unstored, "storage of node {}", say.ID(n))...)
+	lines = append(lines, in.quote(a.Unstored, "storage of node {}", say.ID(in, n))...)
 
-	c := cause{causes.StateMachineBlocked, []model.NodeID{n}, a.describe(), check.AddQuotes(nil, lines...)}
+	c := cause{causes.StateMachineBlocked, []model.NodeID{n}, a.describe(in), check.AddQuotes(nil, lines...)}
 	switch v := in.findUnstored(a.lane); {
 	case a.repeated.OK():
 		c.name = causes.ReadyNotDrained
@@ -42,7 +42,7 @@ func (in *input) applyStallCause(a applyStall) cause {
 	case a.Unstored.OK():
 		c.name = causes.SlowDisk
 		c.summary = say.Format("entry {} is committed, but node {} applies it late because its storage is slow to persist it",
-			sayIndex(a.CommitBy, a.Commit), say.ID(n))
+			sayIndex(a.CommitBy, a.Commit), say.ID(in, n))
 	case a.Moving:
 		c.name = causes.SlowApply
 	}
@@ -74,9 +74,9 @@ func explainWaiters(x symptom) explanation {
 		}
 
 		summary := say.Format("node {} received {} snapshots, one of which contained entry {}: the entry was never applied on its own, "+
-			"so its client was not notified", say.ID(l.Node), say.Count(len(installed)), sayIndex(w, i))
+			"so its client was not notified", say.ID(x.in, l.Node), say.Count(len(installed)), sayIndex(w, i))
 		found = append(found, cause{causes.SnapshotLoop, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(x.in.quote(installed[0], "the first snapshot"), x.in.quote(installed[at], "the snapshot that covers the entry")...)})
 	}
-	return explanation{causes: mergeCauses(found)}
+	return explanation{causes: mergeCauses(x.in, found)}
 }

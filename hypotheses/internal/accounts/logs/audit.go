@@ -105,7 +105,7 @@ func (in *input) quoteBreach(b *audit.Breach) (quotes []model.Quote) {
 
 func (in *input) describeBreach(b *audit.Breach) model.Deviation {
 	d := model.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
-		Node: b.Nodes[0].String(), Nodes: formatIDs(b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
+		Node: in.NodeName(b.Nodes[0]), Nodes: formatIDs(in, b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
 		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary), Certainty: b.Certainty, Basis: b.Basis}
 	for _, part := range b.Advice.Parts() {
 		d.Parts = append(d.Parts, string(part))

@@ -36,14 +36,14 @@ func (in *input) findMissingLines() []check.CoverageGap {
 			if part.n < in.patience.Rounds || 100*part.n < shown {
 				continue
 			}
-			what := say.Format("{} of node {}'s log", say.Words(part.what), say.ID(l.Node))
+			what := say.Format("{} of node {}'s log", say.Words(part.what), say.ID(in, l.Node))
 			isMissing := say.Format("{} {} missing", say.Part(what), say.Words(part.is))
 			out = append(out, check.CoverageGap{
 				Why: say.Format("these logs contain no evidence for it, but {}: other nodes received {} that the log does not show",
 					say.Part(isMissing), say.CountOf(part.n, "message")),
 				Summary: isMissing,
 				Missing: what,
-				Ask:     say.Format("add the complete log of node {}: {} {} missing", say.ID(l.Node), say.Words(part.what), say.Words(part.is)),
+				Ask:     say.Format("add the complete log of node {}: {} {} missing", say.ID(in, l.Node), say.Words(part.what), say.Words(part.is)),
 				Open:    catalogue.Points,
 			})
 		}
@@ -78,7 +78,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	if majority.Reached(len(missing), len(voters.All())) {
 		open = append(open, catalogue.NoLeader)
 	}
-	return check.NewLogGap(say.Format("{}", say.Nodes(missing)), open), true
+	return check.NewLogGap(say.Format("{}", say.Nodes(in, missing)), open), true
 }
 
 // findWarningsOnly returns the gap for logs that contain only warnings and errors, and so cannot show a silent stall.
@@ -97,7 +97,7 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 	summary := "these logs contain only warnings and errors"
 	of := "the logs"
 	if len(who) < len(in.timeline.Lanes) {
-		of = describeLogOf(who)
+		of = describeLogOf(in, who)
 		summary = of + " contains only warnings and errors"
 	}
 

@@ -44,7 +44,7 @@ func (c *stalledEntry) suggestUnsentResponses() []model.Cause {
 		return nil
 	}
 
-	list := mergeCauses([]cause{unsent})
+	list := mergeCauses(c, []cause{unsent})
 	list[0].Suggested = true
 	return list
 }
@@ -65,7 +65,7 @@ func (in *input) suggestUnsentVotes(found []model.Cause) explanation {
 	}
 
 	const mistake, says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
-	guess := mergeCauses([]cause{{causes.DroppedBeforeSend, in.timeline.Nodes, says, found[0].Evidence}})
+	guess := mergeCauses(in, []cause{{causes.DroppedBeforeSend, in.timeline.Nodes, says, found[0].Evidence}})
 	guess[0].Suggested = true
 	return explanation{append(guess, found...), mistake, says, mistakes.Advice(mistake, model.RaftRs)}
 }

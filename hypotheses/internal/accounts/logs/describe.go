@@ -70,7 +70,7 @@ func (in *input) noteMemberChanges() (notes []model.Note) {
 	note := func(name string, verb say.Phrase, n model.NodeID, p timeline.Proof) {
 		if !isNoted[change{name, n}] {
 			isNoted[change{name, n}] = true
-			notes = append(notes, model.Note{Name: name, Summary: say.Format("node {} {} the voters", say.ID(n), say.Words(verb)),
+			notes = append(notes, model.Note{Name: name, Summary: say.Format("node {} {} the voters", say.ID(in, n), say.Words(verb)),
 				Evidence: in.quote(p, "the configuration from here on")})
 		}
 	}
@@ -121,7 +121,7 @@ func compareVoters(before, now *model.Config) (added, removed []model.NodeID) {
 }
 
 func (in *input) describeNode(n model.NodeID) model.NodeState {
-	s := model.NodeState{Node: n.String(), Role: model.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	s := model.NodeState{Node: in.NodeName(n), Role: model.UnknownRole.String(), Also: []string{}, Sources: []string{}}
 	l := in.timeline.Lane(n)
 	if l == nil {
 		s.Summary = "its log was not provided"

@@ -27,15 +27,16 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		p := configs[len(configs)-1]
 		_, hi := l.Bounds()
 		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 && !in.isWaitingToJoin(l) {
-			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, say.Format("node {}'s configuration has no voters", say.ID(l.Node)),
-				in.quote(p, "the configuration")})
+			out = append(out,
+				cause{causes.EmptyVoters, []model.NodeID{l.Node}, say.Format("node {}'s configuration has no voters", say.ID(in, l.Node)),
+					in.quote(p, "the configuration")})
 		}
 	}
 
 	for _, l := range in.timeline.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(model.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
-			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, say.Format("node {} reports: {}", say.ID(l.Node), sayText(p)),
+			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, say.Format("node {} reports: {}", say.ID(in, l.Node), sayText(p)),
 				in.cite(p, p.Event().Text)})
 		}
 	}
@@ -58,12 +59,13 @@ func explainVacancies(x symptom) explanation {
 
 	switch n := v.Lane.Node; {
 	case len(found) == 0 && !x.affectsWrites:
-		found = []cause{{causes.Partition, []model.NodeID{n}, say.Format("node {} campaigns alone while the others have a leader", say.ID(n)),
+		found = []cause{{causes.Partition, []model.NodeID{n},
+			say.Format("node {} campaigns alone while the others have a leader", say.ID(x.in, n)),
 			in.quote(v.Lane.Proof(v.From), "no leader from here on")}}
 	case len(found) > 0 && x.point == catalogue.NoLeader && v.Open:
-		return in.nameElectionMistake(mergeCauses(found), v)
+		return in.nameElectionMistake(mergeCauses(x.in, found), v)
 	}
-	return explanation{causes: mergeCauses(found)}
+	return explanation{causes: mergeCauses(x.in, found)}
 }
 
 // vacancyCauses explains why no candidate wins.
@@ -78,7 +80,7 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	for _, v := range candidates.undrained {
 		out = append(out, cause{causes.ReadyNotDrained, []model.NodeID{v.Lane.Node},
 			say.Format("node {} campaigns {}, but no Ready is consumed: its vote requests are never sent",
-				say.ID(v.Lane.Node), say.Times(v.Campaigns)),
+				say.ID(in, v.Lane.Node), say.Times(v.Campaigns)),
 			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
 
@@ -190,7 +192,7 @@ func (in *input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 			if name := errclass.Of(p.Event().Text).InTransport; name != "" {
 				votes[n] = false
 				found = append(found, cause{name, []model.NodeID{me, n},
-					"while there is no leader, " + describeSendError(p, n),
+					"while there is no leader, " + describeSendError(in, p, n),
 					in.cite(p, p.Event().Text)})
 			}
 		}
@@ -214,7 +216,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 
 	absent := in.findAbsentVoters(vacs[0], voters)
 	if absent.leavesNoQuorum {
-		out = append(out, downVotersCause(absent.down, absent.downProof))
+		out = append(out, downVotersCause(in, absent.down, absent.downProof))
 	}
 
 	var campaigns []model.Quote
@@ -224,7 +226,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			continue
 		}
 
-		campaigns = check.AddQuotes(campaigns, in.quote(t.Ask, "node {} campaigns", say.ID(v.Lane.Node))...)
+		campaigns = check.AddQuotes(campaigns, in.quote(t.Ask, "node {} campaigns", say.ID(in, v.Lane.Node))...)
 		if c, ok := in.unsentVoteCause(v); ok {
 			out = append(out, c)
 			continue
@@ -247,7 +249,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	}
 
 	if len(absent.down) > 0 {
-		links = append(links, cause{causes.NodeDown, absent.down, say.Format("{} down", sayAre(absent.down)), absent.downProof})
+		links = append(links, cause{causes.NodeDown, absent.down, say.Format("{} down", sayAre(in, absent.down)), absent.downProof})
 	}
 
 	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
@@ -257,7 +259,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	})
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
 	if mayBlameGhosts && (!isOtherSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
-		ghost := ghostVotersCause(ghosts, check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...))
+		ghost := ghostVotersCause(in, ghosts, check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...))
 
 		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.timeline.Lanes) > 1 && in.areAllFromBoot() {
 			out = append(out, ghost)
@@ -415,8 +417,8 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 			name = causes.WrongPeerAddress // the other processes have IDs of their own
 		}
 		return cause{name, []model.NodeID{l.Node},
-			say.Format("a vote request from node {} to a peer is answered under its own ID", say.ID(l.Node)),
-			in.quote(l.Proof(int(votes[0])), "a vote from node {} to itself", say.ID(l.Node))}, true
+			say.Format("a vote request from node {} to a peer is answered under its own ID", say.ID(in, l.Node)),
+			in.quote(l.Proof(int(votes[0])), "a vote from node {} to itself", say.ID(in, l.Node))}, true
 	}
 	return cause{}, false
 }

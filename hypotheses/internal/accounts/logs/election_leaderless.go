@@ -172,10 +172,10 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return r
 	}
 
-	noLeader := say.Clause("{} {} no leader", say.Nodes(who), say.Plural(len(who), "has", "have"))
+	noLeader := say.Clause("{} {} no leader", say.Nodes(in, who), say.Plural(len(who), "has", "have"))
 	if in.options.HasUnreadMember && !voters.Printed() && in.findLeaderAtEnd() == 0 { // the unread nodes may have a quorum
 		const missing = "a format for the logs that are not recognised (raftdiag explain format-files)"
-		r := report("no recognised line of {} shows a leader, and another node's log was not recognised", say.Nodes(who))
+		r := report("no recognised line of {} shows a leader, and another node's log was not recognised", say.Nodes(in, who))
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
 
@@ -186,7 +186,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		if ten := in.lastTenure(); ten != nil && slices.Contains(gone, ten.Leader) && in.commitsAfter(ten, at) {
 			at = ten.Lane.Proof(ten.End - 1)
 		}
-		return in.confirm(report("{} down or never started, so there is no quorum to elect a leader: {}", sayAre(gone), campaigns),
+		return in.confirm(report("{} down or never started, so there is no quorum to elect a leader: {}", sayAre(in, gone), campaigns),
 			catalogue.NoQuorum)
 	}
 
@@ -205,12 +205,12 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	switch {
 	case leader != 0 && isLost:
 		return askFor(report("{} ({}), but node {} is the leader where its log ends; more of that log would show whether it still was",
-			noLeader, campaigns, say.ID(leader)), say.Format("more of node {}'s log", say.ID(leader)))
+			noLeader, campaigns, say.ID(in, leader)), say.Format("more of node {}'s log", say.ID(in, leader)))
 	case leader != 0:
 		return nil // those without a leader are cut off
 	case isLost && needsUnheard && !in.haveNeverRun(unheard, voters):
-		logs := describeLogOf(unheard)
-		r := askFor(report("{} ({}); the missing logs would show whether {} down", noLeader, campaigns, sayAre(unheard)), logs)
+		logs := describeLogOf(in, unheard)
+		r := askFor(report("{} ({}); the missing logs would show whether {} down", noLeader, campaigns, sayAre(in, unheard)), logs)
 		r.Suspects[0].Score = 0.5
 		r.AddSuspect(catalogue.NoQuorum, 0.5)
 		*r.Finding(catalogue.NoQuorum) = check.Finding{Says: "it is unknown whether that many voters are down", Ask: "add " + logs}
@@ -234,8 +234,8 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	}
 
 	return askFor(report("{} ({}); to find out whether {} {} one, check {}", noLeader, campaigns,
-		say.Nodes(missing), say.Plural(len(missing), "has", "have"), say.Plural(len(missing), "its log", "their logs")),
-		describeLogOf(missing))
+		say.Nodes(in, missing), say.Plural(len(missing), "has", "have"), say.Plural(len(missing), "its log", "their logs")),
+		describeLogOf(in, missing))
 }
 
 func printsVoteRequests(l *timeline.Lane) bool {
@@ -253,7 +253,7 @@ func (in *input) describeDeaths(gone []model.NodeID) (out []cause) {
 	}
 
 	if len(down) == len(gone) {
-		out = append(out, downVotersCause(down, lines))
+		out = append(out, downVotersCause(in, down, lines))
 	}
 	return out
 }
@@ -320,18 +320,18 @@ func (in *input) judgeOutsiders(open map[model.NodeID]timeline.Vacancy, voters t
 		}
 
 		at := v.Lane.Proof(v.From)
-		others := say.Nodes(voters.All())
+		others := say.Nodes(in, voters.All())
 		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first rejected proposal")...)
 		r := in.newSpan(check.Down, at, termAt(at),
 			say.Format("node {} has no leader and rejects proposals ({}); it is not a voter in its own configuration, "+
-				"and there is no sign of the voters ({})", say.ID(n), say.Times(len(refused)), others),
+				"and there is no sign of the voters ({})", say.ID(in, n), say.Times(len(refused)), others),
 			cause{causes.DuplicateID, []model.NodeID{n},
 				say.Format("the process runs as node {}, which is not a voter in its configuration: it may have been given another node's ID",
-					say.ID(n)), lines},
-			cause{causes.MemberRemoved, []model.NodeID{n}, say.Format("or node {} was removed from the cluster", say.ID(n)), lines})
+					say.ID(in, n)), lines},
+			cause{causes.MemberRemoved, []model.NodeID{n}, say.Format("or node {} was removed from the cluster", say.ID(in, n)), lines})
 
 		spans = append(spans, in.suspect(r, catalogue.NoLeader,
-			say.Format("add the log of {}, and check which ID each process was given", others), describeLogOf(voters.All())))
+			say.Format("add the log of {}, and check which ID each process was given", others), describeLogOf(in, voters.All())))
 	}
 	return spans
 }

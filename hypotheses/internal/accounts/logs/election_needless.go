@@ -48,7 +48,8 @@ func (in *input) findNeedlessElections() (hint []model.Cause, terms []model.Term
 
 	first := slices.MinFunc(all, func(a, b needlessElection) int { return int(a.after - b.after) })
 	summary := say.Format("node {} campaigned {} after a valid heartbeat, while the leader reached it every {}",
-		say.ID(first.campaign.Lane.Node), say.Elapsed(first.heartbeat, first.campaign, first.after), say.Median(first.heartbeat, first.interval))
+		say.ID(in, first.campaign.Lane.Node), say.Elapsed(first.heartbeat, first.campaign, first.after),
+		say.Median(first.heartbeat, first.interval))
 	if len(all) > 1 {
 		summary += say.Format(" ({} such elections)", say.Count(len(all)))
 	}
@@ -58,7 +59,7 @@ func (in *input) findNeedlessElections() (hint []model.Cause, terms []model.Term
 		term, _ := e.heartbeat.Term()
 		terms = append(terms, term)
 	}
-	return mergeCauses([]cause{{causes.NeedlessElection, slices.Compact(nodes), summary, lines}}), terms
+	return mergeCauses(in, []cause{{causes.NeedlessElection, slices.Compact(nodes), summary, lines}}), terms
 }
 
 func (in *input) noteNeedlessElections() (notes []model.Note) {

@@ -152,9 +152,9 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 			continue // the elections do not merely delay writes, and may follow from the stall
 		}
 		r := in.newSpan(check.Delayed, d.first, d.leaders[0].Term,
-			say.Format("node {} deposes the leader with a higher term ({}) but never becomes leader", say.ID(n), say.Times(len(d.leaders))),
+			say.Format("node {} deposes the leader with a higher term ({}) but never becomes leader", say.ID(in, n), say.Times(len(d.leaders))),
 			cause{causes.DisruptiveNode, []model.NodeID{n},
-				say.Format("node {} raises the term without winning an election", say.ID(n)),
+				say.Format("node {} raises the term without winning an election", say.ID(in, n)),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		r.To = momentAt(in.findSteadyLeader(d.leaders))
 		r.isOfValues = true
@@ -350,7 +350,7 @@ func (in *input) findEndlessVotes() (spans []*span) {
 		}
 
 		e := last.Event()
-		summary := say.Format("{} campaign in term after term ({} so far), and no line shows a leader", say.Nodes(by), say.Count(len(terms)))
+		summary := say.Format("{} campaign in term after term ({} so far), and no line shows a leader", say.Nodes(in, by), say.Count(len(terms)))
 		lines := check.AddQuotes(in.quote(first, "a vote request in term {}", sayTerm(first, first.Event().Term)),
 			in.quote(last, "another vote request in term {}", sayTerm(last, e.Term))...)
 		storm := cause{causes.ElectionStorm, by, summary, lines}
@@ -360,6 +360,6 @@ func (in *input) findEndlessVotes() (spans []*span) {
 }
 
 func (in *input) quoteLeaders(a, b *timeline.Tenure) []model.Quote {
-	return check.AddQuotes(in.quote(a.Lane.Proof(a.Begin), "node {} leads term {}", say.ID(a.Leader), sayTenure(a)),
-		in.quote(b.Lane.Proof(b.Begin), "node {} leads term {}", say.ID(b.Leader), sayTenure(b))...)
+	return check.AddQuotes(in.quote(a.Lane.Proof(a.Begin), "node {} leads term {}", say.ID(in, a.Leader), sayTenure(a)),
+		in.quote(b.Lane.Proof(b.Begin), "node {} leads term {}", say.ID(in, b.Leader), sayTenure(b))...)
 }

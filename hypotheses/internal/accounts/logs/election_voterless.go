@@ -29,7 +29,7 @@ func (in *input) findVoterlessNode(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	summary := say.Format("node {} reports that its configuration has no voters", say.ID(l.Node))
+	summary := say.Format("node {} reports that its configuration has no voters", say.ID(in, l.Node))
 	found := cause{causes.EmptyVoters, []model.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
 	r := in.newSpan(check.Down, report, termAt(report), summary, found)
 	return one(in.suspect(r, catalogue.NoLeader, "add the logs of all nodes, from their start", "the logs of all nodes"))

@@ -31,7 +31,7 @@ func (in *input) findIdleVoters() []*span {
 			return nil
 		}
 		who = append(who, l.Node)
-		starts = check.AddQuotes(starts, in.quote(start, "node {} starts", say.ID(l.Node))...)
+		starts = check.AddQuotes(starts, in.quote(start, "node {} starts", say.ID(in, l.Node))...)
 		if late, ok := in.findWaitForLeader(l, start.I); ok && !waited.OK() {
 			boot, waited = start, late
 		}
@@ -46,7 +46,7 @@ func (in *input) findIdleVoters() []*span {
 	}
 
 	lines := check.AddQuotes(in.quote(waited, "still no campaign"), starts...)
-	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, say.Format("{} never campaign", say.Nodes(who)), lines})
+	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, say.Format("{} never campaign", say.Nodes(in, who)), lines})
 	summary := say.Format("none of {} nodes has campaigned or heard from a leader since it started", say.Count(len(who)))
 	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 
@@ -82,7 +82,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
 	if held := l.HeldBack(request, v.From, v.To, in.patience); in.areHeldBack(held, v.To) {
 		return cause{causes.DroppedBeforeSend, []model.NodeID{me},
-			say.Format("node {} creates vote requests but never hands them to the transport", say.ID(me)),
+			say.Format("node {} creates vote requests but never hands them to the transport", say.ID(in, me)),
 			in.quote(held[0], heldCaption)}, true
 	}
 
@@ -107,7 +107,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 		if !other.ShowsIn() {
 			in.assume(unreceived.Assumes(), t.Ask)
 		}
-		return cause{causes.Partition, link, say.Format("node {}'s requests do not reach node {}", say.ID(me), say.ID(n)),
+		return cause{causes.Partition, link, say.Format("node {}'s requests do not reach node {}", say.ID(in, me), say.ID(in, n)),
 			in.quote(t.Ask, "a request that does not arrive")}, unreceived.OK()
 	}
 
@@ -118,7 +118,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 
 	if held := other.HeldBack(response, lo, hi, in.patience); in.areHeldBack(held, hi) {
 		return cause{causes.AnswerNotSent, []model.NodeID{n},
-			say.Format("node {} creates vote responses but never hands them to the transport", say.ID(n)),
+			say.Format("node {} creates vote responses but never hands them to the transport", say.ID(in, n)),
 			in.quote(held[0], heldCaption)}, true
 	}
 
@@ -130,7 +130,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 		receipt := other.Proof(int(receipts[0]))
 		if unsent := in.prove(expectAfter(receipt, timeline.SendLine(response.Type), len(receipts))); unsent.OK() {
 			in.assume(unsent.Assumes(), receipt)
-			return cause{causes.StepError, []model.NodeID{n}, say.Format("node {} receives vote requests but responds to none", say.ID(n)),
+			return cause{causes.StepError, []model.NodeID{n}, say.Format("node {} receives vote requests but responds to none", say.ID(in, n)),
 				in.quote(receipt, "received; no response follows")}, true
 		}
 	}
@@ -141,7 +141,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 
 	unheard := in.prove(expectUntil(t.Ask, v.To, timeline.ReceiptLine(response.Type), e.Count), timeline.LineOf(model.Received))
 	return cause{causes.OneWayPartition, link,
-		say.Format("node {} receives node {}'s requests, but its responses do not arrive", say.ID(n), say.ID(me)),
+		say.Format("node {} receives node {}'s requests, but its responses do not arrive", say.ID(in, n), say.ID(in, me)),
 		in.quote(t.Ask, "a request that was received")}, unheard.OK()
 }
 
@@ -181,7 +181,7 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 
 		if won.OK() {
 			out = append(out, cause{causes.VotesNotCounted, []model.NodeID{v.Lane.Node},
-				say.Format("node {} receives votes from a majority but does not become leader", say.ID(v.Lane.Node)),
+				say.Format("node {} receives votes from a majority but does not become leader", say.ID(in, v.Lane.Node)),
 				in.quote(won, "this vote completes a majority")})
 		}
 	}

@@ -172,8 +172,8 @@ func (in *input) proveByRestarts(c model.Cause, moment timeline.Cut) model.Cause
 
 	restarts := 0
 	for _, l := range in.timeline.Lanes {
-		if start, ok := in.timeline.ResumesWithStart(l.Node, moment); ok && slices.Contains(c.Nodes, l.Node.String()) {
-			c.Evidence = check.AddQuotes(slices.Clip(c.Evidence), in.quote(start, "node {} restarts", say.ID(l.Node))...)
+		if start, ok := in.timeline.ResumesWithStart(l.Node, moment); ok && slices.Contains(c.Nodes, in.NodeName(l.Node)) {
+			c.Evidence = check.AddQuotes(slices.Clip(c.Evidence), in.quote(start, "node {} restarts", say.ID(in, l.Node))...)
 			restarts++
 		}
 	}

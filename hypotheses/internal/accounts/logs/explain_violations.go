@@ -24,7 +24,7 @@ func (in *input) explainViolation(v *violation, spans []*span) *violation {
 	}
 
 	for _, m := range slices.Concat(spans, in.findExtraBootstraps()) {
-		isOfNode := slices.ContainsFunc(formatIDs(m.Nodes), func(n string) bool { return slices.Contains(v.Nodes, n) })
+		isOfNode := slices.ContainsFunc(formatIDs(in, m.Nodes), func(n string) bool { return slices.Contains(v.Nodes, n) })
 		if !isOfNode || !slices.Contains(mistakeEffects[m.Mistake], v.Name) {
 			continue
 		}
@@ -62,7 +62,7 @@ func explainByViolation(x symptom) (found explanation) {
 
 	found.causes = []model.Cause{x.violation.asCause()}
 	for _, v := range x.in.violations {
-		if v.isOfLeader(x.Stall) {
+		if v.isOfLeader(x.in, x.Stall) {
 			found.causes = check.AppendNewCauses(found.causes, v.asCause())
 		}
 	}

@@ -36,7 +36,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	case p.Head.OK() && p.Marks[timeline.Sent].Late && c.place(p).Traffic.AppendsHeld == 0: // it was created late
 	case p.Head.OK():
 		return []cause{{causes.DroppedBeforeSend, who,
-			say.Format("the append for node {} is created but, unlike other messages, never handed to the transport", say.ID(p.Node)),
+			say.Format("the append for node {} is created but, unlike other messages, never handed to the transport", say.ID(c, p.Node)),
 			c.in.quote(p.Head, heldCaption)}}
 
 	case p.Row.OK():
@@ -44,8 +44,8 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 
 	// Other programs log a match index only when it changes.
 	case c.in.shows.IsOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n model.NodeID) bool { return n != l.Node }):
-		return []cause{{causes.NotAVoter, who, say.Format("the leader logs no Progress row for node {}", say.ID(p.Node)),
-			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node {}", say.ID(p.Node))}}
+		return []cause{{causes.NotAVoter, who, say.Format("the leader logs no Progress row for node {}", say.ID(c, p.Node)),
+			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node {}", say.ID(c, p.Node))}}
 	}
 	return nil
 }
@@ -61,18 +61,18 @@ func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	switch {
 	case row.Progress.State == model.Snapshot || row.PendingSnapshot > 0:
 		return named(causes.SnapshotPending, "node {} is in state Snapshot[[, with snapshot {} pending]]",
-			say.ID(p.Node), sayNonzeroIndex(p.Row, row.PendingSnapshot))
+			say.ID(c, p.Node), sayNonzeroIndex(p.Row, row.PendingSnapshot))
 	case row.Paused && row.Progress.State == model.Replicate:
 		return named(causes.InflightFull,
 			"node {} is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response",
-			say.ID(p.Node))
+			say.ID(c, p.Node))
 	case row.Paused:
 		return named(causes.ProgressPaused, "node {} is in state {} and paused[[ at match index {}]] with nothing in flight",
-			say.ID(p.Node), say.Part(row.Progress.State.String()), say.Field(p.Row, model.HasMatch))
+			say.ID(c, p.Node), say.Part(row.Progress.State.String()), say.Field(p.Row, model.HasMatch))
 	case c.in.shows.IsOnReadyLibrary() && row.Has(model.HasNext) && row.Next > c.Stall.Index:
 		return named(causes.DroppedBeforeSend,
 			"the next index of node {} is {}: Raft created the append for entry {}, but it is not among the outgoing messages",
-			say.ID(p.Node), sayIndex(p.Row, row.Next), c.sayIndex())
+			say.ID(c, p.Node), sayIndex(p.Row, row.Next), c.sayIndex())
 	}
 
 	return nil

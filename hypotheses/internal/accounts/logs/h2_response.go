@@ -59,7 +59,7 @@ func (v *silentVoter) blame(name string, evidence []model.Quote, template say.Ph
 }
 
 func (v *silentVoter) afterReceipt(c cause) cause {
-	c.evidence = check.AddQuotes(v.in.quote(v.Receipt, "node {} received the append", say.ID(v.Node)), c.evidence...)
+	c.evidence = check.AddQuotes(v.in.quote(v.Receipt, "node {} received the append", say.ID(v.entry, v.Node)), c.evidence...)
 	return c
 }
 
@@ -71,7 +71,7 @@ func (v *silentVoter) errorCauses() (out []cause) {
 		if errclass.Of(text).InTransport == causes.Undecodable {
 			name = causes.Undecodable
 		}
-		out = append(out, v.blame(name, v.in.cite(q, text), "node {} did not pass it to Raft[[: {}]]", say.ID(v.Node), sayText(q)))
+		out = append(out, v.blame(name, v.in.cite(q, text), "node {} did not pass it to Raft[[: {}]]", say.ID(v.entry, v.Node), sayText(q)))
 	}
 
 	if q, ok := v.Lane.First(model.StorageFailed, v.from, v.to); ok {
@@ -100,14 +100,14 @@ func (v *silentVoter) termCauses() []cause {
 
 	at := f.Proof(int(role.At))
 	later := sayTerm(at, role.Term)
-	shown := v.in.quote(at, "node {} is in term {}", say.ID(v.Node), later)
+	shown := v.in.quote(at, "node {} is in term {}", say.ID(v.entry, v.Node), later)
 	out := []cause{v.blame(causes.TermMismatch, shown, "node {} is in term {}, but the leader is in term {}",
-		say.ID(v.Node), later, v.entry.sayTerm())}
+		say.ID(v.entry, v.Node), later, v.entry.sayTerm())}
 
 	if n, q := v.entry.findDisruptor(f, role); n != 0 {
 		out = append(out, cause{causes.DisruptiveNode, []model.NodeID{n},
 			say.Format("node {}, which never becomes leader, requested node {}'s vote in term {} and so moved it past the leader's term",
-				say.ID(n), say.ID(v.Node), later),
+				say.ID(v.entry, n), say.ID(v.entry, v.Node), later),
 			v.in.quote(q, "its vote request")})
 	}
 	return out
@@ -136,42 +136,43 @@ func (v *silentVoter) loopCauses() []cause {
 		created := v.in.cite(reply, caption)
 		return []cause{
 			v.blame(causes.LoopStalled, created, "node {} creates its response, then its Raft loop stops logging: it is blocked before the send, "+
-				"at the point where entries are persisted", say.ID(v.Node)),
-			v.blame(causes.SlowDisk, created, "node {} may be blocked writing the entry, which must finish before it responds", say.ID(v.Node)),
+				"at the point where entries are persisted", say.ID(v.entry, v.Node)),
+			v.blame(causes.SlowDisk, created, "node {} may be blocked writing the entry, which must finish before it responds",
+				say.ID(v.entry, v.Node)),
 		}
 
 	case isReplyCreated:
 		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(reply, heldCaption),
-			"node {} creates its response but never hands it to the transport", say.ID(v.Node))}
+			"node {} creates its response but never hands it to the transport", say.ID(v.entry, v.Node))}
 
 	case isUnstable:
 		return []cause{v.blame(causes.SlowDisk, v.in.quote(unstable, "entries remain unstable"),
-			"node {}'s entries remain unstable: its storage does not persist them", say.ID(v.Node))}
+			"node {}'s entries remain unstable: its storage does not persist them", say.ID(v.entry, v.Node))}
 
 	case grown.OK():
-		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(grown, "node {}'s log has grown", say.ID(v.Node)),
-			"node {} stored the entry but sends no response", say.ID(v.Node))}
+		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(grown, "node {}'s log has grown", say.ID(v.entry, v.Node)),
+			"node {} stored the entry but sends no response", say.ID(v.entry, v.Node))}
 
 	case f.Elections(v.from, v.to) > 0:
 		return []cause{
 			v.blame(causes.StepError, nil, "node {} receives the leader's messages but still campaigns: they do not reach its Raft module",
-				say.ID(v.Node)),
-			v.blame(causes.WrongState, nil, "node {} is a candidate while the leader's messages arrive", say.ID(v.Node)),
+				say.ID(v.entry, v.Node)),
+			v.blame(causes.WrongState, nil, "node {} is a candidate while the leader's messages arrive", say.ID(v.entry, v.Node)),
 		}
 
 	case v.isLoopSilent():
 		return []cause{v.blame(causes.LoopStalled, nil, "node {} logs incoming messages but no further {}: its Raft loop is stalled",
-			say.ID(v.Node), say.Part(v.in.word("Ready", "message or state")))}
+			say.ID(v.entry, v.Node), say.Part(v.in.word("Ready", "message or state")))}
 
 	// If other voters have no gap and are silent too, the gap is not the reason.
 	case !slices.ContainsFunc(v.entry.StoppedAt(timeline.Answered), func(p *timeline.Place) bool { return !v.entry.hasLogGap(p) }) &&
 		v.entry.hasLogGap(v.Place):
 		return []cause{v.blame(causes.LogMismatch, nil,
-			"node {}'s log ends before the append's previous entry, but it sends no rejection", say.ID(v.Node))}
+			"node {}'s log ends before the append's previous entry, but it sends no rejection", say.ID(v.entry, v.Node))}
 
 	case hasRow && row.Event().Kind == model.LogRow && last < v.HeadLast:
-		return []cause{v.blame(causes.StepError, v.in.quote(row, "node {}'s log still ends at {}", say.ID(v.Node), sayIndex(row, last)),
-			"node {} keeps running, and its log does not grow", say.ID(v.Node))}
+		return []cause{v.blame(causes.StepError, v.in.quote(row, "node {}'s log still ends at {}", say.ID(v.entry, v.Node), sayIndex(row, last)),
+			"node {} keeps running, and its log does not grow", say.ID(v.entry, v.Node))}
 	}
 
 	return nil

@@ -20,7 +20,7 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	for _, p := range blocked {
 		if p.Emptied.OK() {
 			out = append(out, cause{causes.Undecodable, []model.NodeID{c.Stall.Tenure.Leader, p.Node},
-				say.Format("node {} receives the appends without their entries", say.ID(p.Node)),
+				say.Format("node {} receives the appends without their entries", say.ID(c, p.Node)),
 				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without entries")...)})
 		} else if p.Stop == timeline.Heard {
 			out = append(out, c.linkCauses(p, p.Node, c.Stall.Tenure.Leader)...)
@@ -55,7 +55,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to model.NodeID) []ca
 	var out []cause
 	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
 		out = append(out, cause{causes.AnswerNotSent, []model.NodeID{from},
-			say.Format("node {}'s responses are among the persisted messages of a Ready, but no line shows that those are sent", say.ID(from)),
+			say.Format("node {}'s responses are among the persisted messages of a Ready, but no line shows that those are sent", say.ID(c, from)),
 			c.in.quote(p.Reply, "created; no send is logged")})
 		c.guessedCause = causes.AnswerNotSent
 	}
@@ -73,8 +73,8 @@ func (c *stalledEntry) misroutingCauses(from, to model.NodeID) (out []cause) {
 	for _, l := range c.in.timeline.Lanes {
 		if q, ok := l.Stray(from, to); ok {
 			out = append(out, cause{causes.WrongPeerAddress, []model.NodeID{from},
-				say.Format("node {} receives messages from node {} that are addressed to node {}", say.ID(l.Node), say.ID(from), say.ID(to)),
-				c.in.quote(q, "a message to node {} arrived at node {}", say.ID(to), say.ID(l.Node))})
+				say.Format("node {} receives messages from node {} that are addressed to node {}", say.ID(c, l.Node), say.ID(c, from), say.ID(c, to)),
+				c.in.quote(q, "a message to node {} arrived at node {}", say.ID(c, to), say.ID(c, l.Node))})
 		}
 	}
 	return out
@@ -118,7 +118,7 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to model.NodeI
 			unclassified = append(unclassified, q)
 		default:
 			q = c.in.preferRepeatedError(q, to, hi)
-			out = append(out, cause{name, []model.NodeID{from, to}, describeSendError(q, to), c.in.cite(q, q.Event().Text)})
+			out = append(out, cause{name, []model.NodeID{from, to}, describeSendError(c, q, to), c.in.cite(q, q.Event().Text)})
 		}
 	}
 	return out, unclassified
@@ -149,7 +149,7 @@ func (c *stalledEntry) receiverErrorCauses(from, to model.NodeID) []cause {
 		return nil
 	}
 	return []cause{{name, []model.NodeID{from, to},
-		say.Format("node {} {}: {}", say.ID(to), say.Words(receiverErrors[name]), sayError(q)), c.in.cite(q, text)}}
+		say.Format("node {} {}: {}", say.ID(c, to), say.Words(receiverErrors[name]), sayError(q)), c.in.cite(q, text)}}
 }
 
 // followsAppend reports whether q was logged after the stuck append was sent or received. Earlier errors may be from startup.
@@ -208,10 +208,11 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to model.NodeID) []ca
 	ev := c.place(p).Evidence
 	if p.OnWay {
 		slow := cause{causes.SlowNetwork, who,
-			say.Format("messages between nodes {} and {} arrive with high latency: {}", say.ID(from), say.ID(to), say.Part(p.Marks[p.Stop].Why)), ev}
+			say.Format("messages between nodes {} and {} arrive with high latency: {}", say.ID(c, from), say.ID(c, to),
+				say.Part(p.Marks[p.Stop].Why)), ev}
 		if c.arrivesInBurst(p) {
 			return []cause{{causes.SenderBlocked, []model.NodeID{p.Node, c.Stall.Tenure.Leader},
-				say.Format("messages that node {} sent over a long period arrive in one burst, which suggests a blocked queue", say.ID(p.Node)),
+				say.Format("messages that node {} sent over a long period arrive in one burst, which suggests a blocked queue", say.ID(c, p.Node)),
 				ev}, slow}
 		}
 		return []cause{slow}
@@ -226,67 +227,71 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to model.NodeID) []ca
 	switch cuts := c.in.timeline.LossRuns(from, to); {
 	case c.in.timeline.LosesOnlyEntries(from, to):
 		return []cause{{causes.PacketLoss, who,
-			say.Format("appends without entries from node {} reach node {}, and those with entries do not", say.ID(from), say.ID(to)), ev}}
+			say.Format("appends without entries from node {} reach node {}, and those with entries do not", say.ID(c, from), say.ID(c, to)), ev}}
 	case cuts >= 3 && there.late == 0:
 		return []cause{{causes.FlappingLink, who,
-			say.Format("delivery from node {} to node {} is interrupted {} times and resumes in between", say.ID(from), say.ID(to), say.Count(cuts)),
+			say.Format("delivery from node {} to node {} is interrupted {} times and resumes in between", say.ID(c, from), say.ID(c, to),
+				say.Count(cuts)),
 			ev}}
 	case c.hasSlowRoundTrips(p):
 		return []cause{{causes.SlowNetwork, who,
 			say.Format("messages between nodes {} and {} arrive with high latency; only the most recent ones are still missing",
-				say.ID(from), say.ID(to)), ev}}
+				say.ID(c, from), say.ID(c, to)), ev}}
 	case c.in.losesAllAppends():
 		return []cause{{causes.PacketLoss, who,
-			say.Format("votes elect one leader after another, but no append reaches node {}", say.ID(p.Node)), ev}}
+			say.Format("votes elect one leader after another, but no append reaches node {}", say.ID(c, p.Node)), ev}}
 	case isCut && (back.isCut() || back.passed == 0):
 		return []cause{{causes.Partition, who,
 			say.Format("delivery from node {} to node {} stops while the entry is pending ({} consecutive messages lost), "+
-				"and nothing arrives in the other direction", say.ID(from), say.ID(to), say.Count(there.lost)), ev},
+				"and nothing arrives in the other direction", say.ID(c, from), say.ID(c, to), say.Count(there.lost)), ev},
 			{causes.OneWayPartition, who,
-				say.Format("no message from node {} reaches node {}; the logs do not show whether the other direction works", say.ID(from), say.ID(to)),
+				say.Format("no message from node {} reaches node {}; the logs do not show whether the other direction works", say.ID(c, from),
+					say.ID(c, to)),
 				ev}}
 	case isCut && back.passed > 0:
 		return []cause{{causes.OneWayPartition, who,
 			say.Format("delivery from node {} to node {} stops while the entry is pending ({} consecutive messages lost), "+
-				"but {} messages arrive in the other direction", say.ID(from), say.ID(to), say.Count(there.lost), say.Count(back.passed)), ev}}
+				"but {} messages arrive in the other direction", say.ID(c, from), say.ID(c, to), say.Count(there.lost), say.Count(back.passed)), ev}}
 	case there.late > 0:
 		slow := cause{causes.SlowNetwork, who,
 			say.Format("{} messages from node {} to node {} arrive after the leader has lost leadership",
-				say.Count(there.late), say.ID(from), say.ID(to)), ev}
+				say.Count(there.late), say.ID(c, from), say.ID(c, to)), ev}
 		held := cause{causes.SenderBlocked, who,
-			say.Format("or they were queued in node {}'s transport; these two logs cannot distinguish that from network delay", say.ID(from)), ev}
+			say.Format("or they were queued in node {}'s transport; these two logs cannot distinguish that from network delay", say.ID(c, from)), ev}
 		if c.arrivesInBurstLater(from, to) {
 			held.summary = say.Format("{} messages from node {} to node {} arrive in one burst after the leader has lost leadership, "+
-				"which suggests a blocked queue", say.Count(there.late), say.ID(from), say.ID(to))
+				"which suggests a blocked queue", say.Count(there.late), say.ID(c, from), say.ID(c, to))
 			return []cause{held, slow}
 		}
 		return []cause{slow, held}
 	case there.passed > 0 && there.lost > 0:
 		return []cause{{causes.PacketLoss, who,
 			say.Format("of the messages from node {} to node {} while the entry is pending, {} are missing and {} arrive: {}",
-				say.ID(from), say.ID(to), say.Count(there.lost), say.Count(there.passed), c.sayArrivals(there)), ev}}
+				say.ID(c, from), say.ID(c, to), say.Count(there.lost), say.Count(there.passed), c.sayArrivals(there)), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
 		// The delay in this direction comes from losses in the other.
 		return []cause{{causes.PacketLoss, []model.NodeID{to, from},
 			say.Format("of the messages from node {} to node {} while the entry is pending, {} are missing and {} arrive: {}",
-				say.ID(to), say.ID(from), say.Count(back.lost), say.Count(back.passed), c.sayArrivals(back)), ev}}
+				say.ID(c, to), say.ID(c, from), say.Count(back.lost), say.Count(back.passed), c.sayArrivals(back)), ev}}
 	case isUp:
 		return []cause{{causes.PacketLoss, who,
-			say.Format("the message from node {} to node {} that the entry waits for is lost, while heartbeats arrive", say.ID(from), say.ID(to)),
+			say.Format("the message from node {} to node {} that the entry waits for is lost, while heartbeats arrive", say.ID(c, from),
+				say.ID(c, to)),
 			ev}}
 	case back.passed > 0:
 		return []cause{{causes.OneWayPartition, who,
 			say.Format("no message from node {} reaches node {} while the entry is pending, but {} messages arrive in the other direction",
-				say.ID(from), say.ID(to), say.Count(back.passed)), ev}}
+				say.ID(c, from), say.ID(c, to), say.Count(back.passed)), ev}}
 	case back.lost > 0 || p.Stop == timeline.Received:
 		return []cause{{causes.Partition, who,
-			say.Format("no message is delivered between node {} and node {} while the entry is pending", say.ID(from), say.ID(to)), ev},
+			say.Format("no message is delivered between node {} and node {} while the entry is pending", say.ID(c, from), say.ID(c, to)), ev},
 			{causes.OneWayPartition, who,
-				say.Format("no message from node {} reaches node {}; the logs do not show whether the other direction works", say.ID(from), say.ID(to)),
+				say.Format("no message from node {} reaches node {}; the logs do not show whether the other direction works", say.ID(c, from),
+					say.ID(c, to)),
 				ev}}
 	}
 	return []cause{{causes.OneWayPartition, who,
-		say.Format("no message from node {} reaches node {} while the entry is pending", say.ID(from), say.ID(to)), ev}}
+		say.Format("no message from node {} reaches node {} while the entry is pending", say.ID(c, from), say.ID(c, to)), ev}}
 }
 
 // losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.

@@ -53,20 +53,20 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 			evidence = check.AddQuotes(evidence, c.in.cite(p.Down, p.DownWhy)...)
 		}
 
-		out = append(out, downVotersCause(where.NodesOf(down), evidence))
+		out = append(out, downVotersCause(c, where.NodesOf(down), evidence))
 	} else if absent := c.AbsentVoters(); c.LacksQuorumWithout(absent) {
 		var evidence []model.Quote
 		for _, p := range absent {
 			evidence = check.AddQuotes(evidence,
-				c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last recognised line of node {}", say.ID(p.Node))...)
+				c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last recognised line of node {}", say.ID(c, p.Node))...)
 		}
 
-		out = append(out, silentVotersCause(where.NodesOf(absent), evidence),
+		out = append(out, silentVotersCause(c, where.NodesOf(absent), evidence),
 			cause{causes.ProcessPaused, c.listSilent(), "a process that is paused to the end of the logs looks the same", evidence})
 	}
 
 	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
-		out = append(out, ghostVotersCause(where.NodesOf(ghosts), c.in.quote(c.Voters.At, "the configuration")))
+		out = append(out, ghostVotersCause(c, where.NodesOf(ghosts), c.in.quote(c.Voters.At, "the configuration")))
 	}
 	return out
 }
@@ -125,7 +125,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 		q, _ := c.Stall.Tenure.Lane.Last(model.Slow, c.Stall.To)
 		return []cause{{c.slowLoopCause(), []model.NodeID{leader},
 			say.Format("the Raft loop of leader {} is slow[[ ({} took {})]], and incoming acknowledgements queue behind it",
-				say.ID(leader), sayText(q), say.Took(q)),
+				say.ID(c, leader), sayText(q), say.Took(q)),
 			check.AddQuotes(c.in.quote(q, "a repeated slow operation"), slices.Concat(c.in.quote(heard, "a queued acknowledgement"), row)...)}}
 
 	case accepts && (matched.Late || len(p.Rejects) == 0):
@@ -140,7 +140,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 	case responds && response.Has(model.HasIndex):
 		return []cause{{causes.StaleAnswer, who,
 			say.Format("node {}'s responses acknowledge index {}, which does not cover entry {}",
-				say.ID(p.Node), sayIndex(heard, response.Index), c.sayIndex()),
+				say.ID(c, p.Node), sayIndex(heard, response.Index), c.sayIndex()),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
 	}
 	return nil
@@ -153,7 +153,7 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 	e := last.Event()
 
 	summary := say.Format("node {} rejects appends {}[[, most recently at index {}]]",
-		say.ID(p.Node), say.Times(len(p.Rejects)), say.Field(last, model.HasIndex))
+		say.ID(c, p.Node), say.Times(len(p.Rejects)), say.Field(last, model.HasIndex))
 	out := []cause{{causes.Rejected, who, summary,
 		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
 
@@ -161,12 +161,12 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 		if r := p.Row.Event(); r.Has(model.HasMatch) && e.Has(model.HasHint) && e.Hint < r.Match {
 			out = append(out, cause{causes.LogLost, who,
 				say.Format("node {}'s log now ends at {}, below its match index {}: it lost entries that it had acknowledged",
-					say.ID(p.Node), sayIndex(last, e.Hint), sayIndex(p.Row, r.Match)), row})
+					say.ID(c, p.Node), sayIndex(last, e.Hint), sayIndex(p.Row, r.Match)), row})
 		}
 	}
 
 	if e.Has(model.HasTerm) && e.Term > c.Stall.Tenure.Term {
-		summary := say.Format("node {} responds in term {}", say.ID(p.Node), sayTerm(last, e.Term))
+		summary := say.Format("node {} responds in term {}", say.ID(c, p.Node), sayTerm(last, e.Term))
 		out = append(out, cause{causes.TermMismatch, who, summary, c.in.quote(last, "a higher term")})
 	}
 	return out
@@ -176,8 +176,8 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 func uncountedAccept(c *stalledEntry, n model.NodeID, heard timeline.Proof, match say.Value, row []model.Quote) cause {
 	summary := cmp.Or(
 		say.Format("node {}'s acknowledgement of index {} arrives, but its match index stays at {}",
-			say.ID(n), say.Field(heard, model.HasIndex), match),
-		say.Format("node {}'s acknowledgement arrives, but its match index stays below entry {}", say.ID(n), c.sayIndex()))
+			say.ID(c, n), say.Field(heard, model.HasIndex), match),
+		say.Format("node {}'s acknowledgement arrives, but its match index stays below entry {}", say.ID(c, n), c.sayIndex()))
 	return cause{causes.ProgressUninitialised, []model.NodeID{n}, summary,
 		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}
 }

@@ -60,7 +60,7 @@ func (c *stalledEntry) quoteMatches() []model.Quote {
 	var out []model.Quote
 	for _, p := range c.Places {
 		if m := p.Marks[timeline.Matched]; !p.Leader && m.Answer == timeline.Yes {
-			out = check.AddQuotes(out, c.in.quote(m.Proof, "node {}: {}", say.ID(p.Node), say.Part(m.Why))...)
+			out = check.AddQuotes(out, c.in.quote(m.Proof, "node {}: {}", say.ID(c, p.Node), say.Part(m.Why))...)
 		}
 	}
 	return out

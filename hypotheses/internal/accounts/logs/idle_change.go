@@ -39,7 +39,7 @@ func (in *input) findIdleChange() []*span {
 	}
 
 	summary := say.Format("a membership change is committed[[ at index {}]], but leader {} tracks the same peers as before",
-		say.Field(change, model.HasIndex), say.ID(t.Leader))
+		say.Field(change, model.HasIndex), say.ID(in, t.Leader))
 	proof := append(in.quote(change, "the change"), in.quote(rows[len(rows)-1], "the same peers afterwards")...)
 	r := in.newSpan(check.Open, change, t.Term, summary)
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, proof,

@@ -247,6 +247,6 @@ func (x incident) describe() model.Episode {
 	e := check.NewEpisode(&r)
 	e.Basis = s.findBasis()
 	nodes := slices.Compact(slices.Sorted(slices.Values(s.Nodes)))
-	e.Span = &model.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(nodes)}
+	e.Span = &model.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(s.in, nodes)}
 	return withExplanation(e, s.in, explain(x.symptom()))
 }

@@ -45,6 +45,9 @@ type input struct {
 	senderPanics []model.Position                  // panics that are taken for those of the thread that sends
 }
 
+// NodeName implements [model.Namer].
+func (in *input) NodeName(id model.NodeID) string { return in.timeline.NodeName(id) }
+
 // newInput returns the input for one life of a group.
 func newInput(t *timeline.Timeline, o check.Options) *input {
 	in := &input{test: o.Test, timeline: t, options: o, shows: shows.Of(t.Lanes, &o)}

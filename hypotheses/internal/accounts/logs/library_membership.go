@@ -143,7 +143,7 @@ func (in *input) findExtraBootstraps() []*span {
 		if before, again := findSecondBootstrap(l); again.OK() {
 			return one(in.newMistake("restart-bootstraps", causes.OneNodeGroups, []model.NodeID{l.Node}, again,
 				append(in.quote(before, "its members before the restart"), in.quote(again, "its members afterwards")...),
-				say.Format("node {} restarted without its state and bootstrapped a cluster of its own", say.ID(l.Node))))
+				say.Format("node {} restarted without its state and bootstrapped a cluster of its own", say.ID(in, l.Node))))
 		}
 	}
 
@@ -160,7 +160,7 @@ func (in *input) findExtraBootstraps() []*span {
 			if own := findBootstrap(l); own.OK() && findConfigWith(bootstrapper, l.Node).I > bootstrap.I {
 				who = append(who, l.Node)
 				at = own
-				proof = append(proof, in.quote(own, "node {} bootstraps", say.ID(l.Node))...)
+				proof = append(proof, in.quote(own, "node {} bootstraps", say.ID(in, l.Node))...)
 			}
 		}
 
@@ -168,13 +168,13 @@ func (in *input) findExtraBootstraps() []*span {
 			continue
 		}
 
-		proof = append(proof[:1], in.quote(bootstrap, "node {} bootstrapped without it", say.ID(bootstrapper.Node))...)
+		proof = append(proof[:1], in.quote(bootstrap, "node {} bootstrapped without it", say.ID(in, bootstrapper.Node))...)
 		if len(who) == len(in.timeline.Lanes)-1 && len(membersOf(at)) == 1 {
 			return one(in.newMistake("all-bootstrap", causes.OneNodeGroups, who, at, proof, "every node bootstrapped a cluster of its own"))
 		}
 
 		return one(in.newMistake("joiner-bootstraps", causes.MembershipMismatch, who, at, proof,
-			say.Format("{} bootstrapped a new log instead of joining with an empty one", say.Nodes(who))))
+			say.Format("{} bootstrapped a new log instead of joining with an empty one", say.Nodes(in, who))))
 	}
 	return nil
 }
@@ -201,10 +201,10 @@ func (in *input) findMisaddedMembers() (spans []*span) {
 		}
 	}
 
-	proof := in.quote(config, "the configuration of leader {}", say.ID(ten.Leader))
+	proof := in.quote(config, "the configuration of leader {}", say.ID(in, ten.Leader))
 	if len(unlisted) > 0 {
 		r := in.newMistake("wrong-member-id", causes.MembershipMismatch, unlisted, config, proof,
-			say.Format("{} {}, and cannot campaign", say.Nodes(unlisted),
+			say.Format("{} {}, and cannot campaign", say.Nodes(in, unlisted),
 				say.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own")))
 		in.confirmLeaderless(r, unlisted)
 		spans = append(spans, r)
@@ -212,7 +212,7 @@ func (in *input) findMisaddedMembers() (spans []*span) {
 
 	if len(learners) > 0 && len(unknown) == 0 {
 		r := in.newMistake("added-as-non-voter", causes.NotAVoter, learners, config, proof, say.Format("{} {}, and cannot replace leader {}",
-			say.Nodes(learners), say.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), say.ID(ten.Leader)))
+			say.Nodes(in, learners), say.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), say.ID(in, ten.Leader)))
 		if len(config.Event().Config.Voters) == 1 && in.confirmLeaderless(r, learners) {
 			spans = append(spans, r)
 		}
@@ -248,9 +248,9 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*spa
 	}
 
 	r := in.newMistake("wrong-member-address", causes.WrongPeerAddress, []model.NodeID{l.Node}, failures[0],
-		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node {} starts", say.ID(l.Node))...),
+		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node {} starts", say.ID(in, l.Node))...),
 		say.Format("node {} has started, but leader {} has never reached it at the address under which it was added",
-			say.ID(l.Node), say.ID(leader.Node)))
+			say.ID(in, l.Node), say.ID(in, leader.Node)))
 	r.Assumes = "the node is listening, and that no firewall blocks it"
 	r.stopMember(timeline.Received, leader.Node)
 	return one(r)
@@ -272,7 +272,7 @@ func (in *input) confirmLeaderless(r *span, nodes []model.NodeID) bool {
 			r.State = check.Down
 			r.From = momentAt(heard)
 			r.Says = "no leader: " + r.Says
-			r.Causes[0].Evidence = append(r.Causes[0].Evidence, in.quote(waiting, "node {} no longer hears from a leader", say.ID(n))...)
+			r.Causes[0].Evidence = append(r.Causes[0].Evidence, in.quote(waiting, "node {} no longer hears from a leader", say.ID(in, n))...)
 			in.life.silentLeader = members.Silence{Node: in.lastTenure().Leader, Shown: in.inLife(waiting)}
 			in.confirm(r, catalogue.NoLeader)
 			return true

@@ -43,7 +43,7 @@ func (in *input) findFailedSnapshots() []*span {
 	}
 
 	return one(in.newMistake("snapshot-not-"+stage, causes.SnapshotFailed, who, first, proof,
-		say.Format("snapshot not {} on {}[[: {}]]", say.Part(stage), say.Nodes(who), sayText(first))))
+		say.Format("snapshot not {} on {}[[: {}]]", say.Part(stage), say.Nodes(in, who), sayText(first))))
 }
 
 // emptyStore is what hashicorptrace reports when the library finds no snapshot to send. Its early releases also report it when
@@ -175,7 +175,7 @@ func (x transfer) checkStored() *span {
 	if stored.OK() {
 		if short := cmp.Or(stored.Next(model.Booted, endsBefore), stored.Next(model.LogRow, endsBefore)); short.OK() {
 			return x.fail("stored", causes.LogLost, timeline.Matched, accepted, short,
-				"node {} accepted {}, but its log then ends at {}", say.ID(l.Node), saySnapshot(accepted), sayIndex(short, short.Event().Last))
+				"node {} accepted {}, but its log then ends at {}", say.ID(x, l.Node), saySnapshot(accepted), sayIndex(short, short.Event().Last))
 		}
 		return nil
 	}
@@ -191,13 +191,13 @@ func (x transfer) checkStored() *span {
 
 	if !crash.OK() && endsLoop(accepted) && !accepted.Next(model.Received, nil).OK() {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, accepted, crash,
-			"the {} of node {} stops at {}", say.Part(x.word("{Ready loop}")), say.ID(l.Node), saySnapshot(accepted))
+			"the {} of node {} stops at {}", say.Part(x.word("{Ready loop}")), say.ID(x, l.Node), saySnapshot(accepted))
 		r.Assumes = "its log is complete"
 		return x.ifMissing(r, expectAfter(accepted, timeline.LineOf(model.Ready), 1))
 	}
 
 	r := x.fail("stored", causes.SnapshotFailed, timeline.Matched, accepted, crash,
-		"node {} accepted {}, which never reaches its storage", say.ID(l.Node), saySnapshot(accepted))
+		"node {} accepted {}, which never reaches its storage", say.ID(x, l.Node), saySnapshot(accepted))
 	if crash.OK() {
 		return r
 	}
@@ -231,7 +231,7 @@ func (x transfer) checkRestored() *span {
 
 	if failed := cmp.Or(begun.Next(model.ApplyFailed, nil), begun.Next(model.Panicked, nil)); failed.OK() {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, begun, failed,
-			"node {} fails to restore {}[[: {}]]", say.ID(l.Node), saySnapshot(begun), sayText(failed))
+			"node {} fails to restore {}[[: {}]]", say.ID(x, l.Node), saySnapshot(begun), sayText(failed))
 		r.From = momentAt(firstAttempt(begun))
 		return r
 	}
@@ -241,7 +241,7 @@ func (x transfer) checkRestored() *span {
 	}
 
 	r := x.fail("restored", causes.StateMachineBlocked, timeline.Answered, begun, timeline.Proof{},
-		"node {} has stored {}, and has not finished restoring it", say.ID(l.Node), saySnapshot(begun))
+		"node {} has stored {}, and has not finished restoring it", say.ID(x, l.Node), saySnapshot(begun))
 	return x.ifMissing(r, expectAfter(begun, timeline.LineOf(model.Applied), 1), timeline.LineOf(model.Ready))
 }
 
@@ -284,7 +284,7 @@ func (x transfer) checkSent() *span {
 	}
 	if held := l.HeldBack(channel, sent.I, ten.End, x.patience); len(held) > 0 {
 		r := x.fail("sent", causes.DroppedBeforeSend, timeline.Sent, held[0], progress,
-			"leader {} never hands {} for node {} to the transport", say.ID(l.Node), saySnapshot(sent), say.ID(n))
+			"leader {} never hands {} for node {} to the transport", say.ID(x, l.Node), saySnapshot(sent), say.ID(x, n))
 		return x.ifMissing(r, timeline.ExpectHandOver(held[0], ten.End, len(held)))
 	}
 	return x.checkReceived(sent, progress, isPaused)
@@ -308,10 +308,10 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 
 	r := x.fail("taken", causes.SnapshotFailed, timeline.Sent, progress, row,
 		"leader {} has compacted entry {}, which node {} needs, and sends no snapshot that covers it",
-		say.ID(l.Node), sayIndex(progress, progress.Event().Next), say.ID(n))
+		say.ID(x, l.Node), sayIndex(progress, progress.Event().Next), say.ID(x, n))
 	r.From = momentAt(l.Proof(since))
 	r.At = l.Proof(since)
-	r.Causes[0].Nodes = formatIDs([]model.NodeID{l.Node})
+	r.Causes[0].Nodes = formatIDs(x, []model.NodeID{l.Node})
 	return x.ifMissing(r, expectAfter(r.At, timeline.SendLine(model.MsgSnap), 1), timeline.LineOf(model.Sent))
 }
 
@@ -341,25 +341,25 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 	case accept.OK() && isPaused:
 		r := x.fail("reported", causes.SnapshotPending, timeline.Heard, accept, progress,
 			"node {} has installed {}, but leader {} gets neither its response nor a report on the transfer",
-			say.ID(f.Node), snapshot, say.ID(leader))
+			say.ID(x, f.Node), snapshot, say.ID(x, leader))
 		return x.ifMissing(r, expectAfter(sent, timeline.ReceiptLine(model.MsgAppResp), 1))
 	case accept.OK():
 		r := x.fail("acknowledged", causes.SnapshotFailed, timeline.Heard, accept, sent,
-			"node {} has installed {}, but its response does not reach leader {}", say.ID(f.Node), snapshot, say.ID(leader))
+			"node {} has installed {}, but its response does not reach leader {}", say.ID(x, f.Node), snapshot, say.ID(x, leader))
 		return x.ifMissing(r, expectAfter(sent, timeline.ReceiptLine(model.MsgAppResp), 1))
 	case applyError.OK():
 		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, applyError,
-			"node {} fails to restore {}[[: {}]]", say.ID(f.Node), snapshot, sayText(applyError))
+			"node {} fails to restore {}[[: {}]]", say.ID(x, f.Node), snapshot, sayText(applyError))
 	case stepError.OK():
 		return x.fail("stored", causes.SnapshotFailed, timeline.Answered, received, stepError,
-			"node {} refuses {}[[: {}]]", say.ID(f.Node), snapshot, sayText(stepError))
+			"node {} refuses {}[[: {}]]", say.ID(x, f.Node), snapshot, sayText(stepError))
 	case !f.IsRaftlog() && !isIgnored:
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, sent,
-			"node {} has received {}, and has not finished storing and restoring it", say.ID(f.Node), snapshot)
+			"node {} has received {}, and has not finished storing and restoring it", say.ID(x, f.Node), snapshot)
 		return x.ifMissing(r, expectAfter(received, timeline.SendLine(model.MsgAppResp), 1))
 	case !response.OK():
 		r := x.fail("received", causes.StepError, timeline.Answered, received, progress,
-			"{} arrives at node {}, but Raft does not process it", snapshot, say.ID(f.Node))
+			"{} arrives at node {}, but Raft does not process it", snapshot, say.ID(x, f.Node))
 		return x.ifMissing(r, expectAfter(received, timeline.SendLine(model.MsgAppResp), 1))
 	}
 
@@ -367,7 +367,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 	r := x.newMistake("snapshot-lacks-member", causes.SnapshotFailed, []model.NodeID{leader, f.Node}, received,
 		append(x.cite(received, ""), x.cite(response, "its log is unchanged")...),
 		say.Format("snapshot not stored: node {} ignores {} from leader {}, whose member list lacks it",
-			say.ID(f.Node), snapshot, say.ID(leader)))
+			say.ID(x, f.Node), snapshot, say.ID(x, leader)))
 	r.stopMember(timeline.Matched, leader)
 	return r
 }
@@ -393,7 +393,7 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	}
 
 	report := sent.Next(model.SnapshotReported, func(e model.Event) bool { return e.Peer == f.Node })
-	r := x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, saySnapshot(sent), say.ID(leader),
-		say.ID(f.Node))
+	r := x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, saySnapshot(sent), say.ID(x, leader),
+		say.ID(x, f.Node))
 	return x.ifMissing(r, unreceived)
 }

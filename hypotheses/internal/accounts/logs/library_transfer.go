@@ -54,7 +54,7 @@ func (in *input) findAwaitedTransfer(n model.NodeID) *span {
 	}
 
 	r := in.newSpan(check.Open, at, ten.Term,
-		say.Format("node {} is behind, and leader {} still waits for {}", say.ID(n), say.ID(ten.Leader), say.Part(awaited)))
+		say.Format("node {} is behind, and leader {} still waits for {}", say.ID(in, n), say.ID(in, ten.Leader), say.Part(awaited)))
 	r.setLeader(ten.Leader)
 	return in.suspect(r, point, "let the program run until that snapshot is due", "the end of the transfer")
 }

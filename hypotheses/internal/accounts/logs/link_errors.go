@@ -72,7 +72,7 @@ func (in *input) sendErrorCause(p timeline.Proof, to model.NodeID) cause {
 	if name == causes.StepError || name == causes.Unreachable { // these describe the receiver
 		who = who[1:]
 	}
-	return cause{name, who, describeSendError(p, to), in.cite(p, text)}
+	return cause{name, who, describeSendError(in, p, to), in.cite(p, text)}
 }
 
 // lacksGroup reports whether voter n keeps responding to the candidate of v that it does not run this group.
@@ -101,7 +101,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 	if len(panics) >= max(v.Campaigns, in.patience.Rounds) && !l.RestartBetween(v.From, v.To-1) {
 		in.assume("the thread that panics is the one that sends", panics[0])
 		in.senderPanics = append(in.senderPanics, panics[0].Position())
-		return cause{causes.DroppedBeforeSend, who, say.Format("a thread of node {} panics in every campaign", say.ID(l.Node)),
+		return cause{causes.DroppedBeforeSend, who, say.Format("a thread of node {} panics in every campaign", say.ID(in, l.Node)),
 			in.quote(panics[0], "{} panics in {} campaigns", say.Count(len(panics)), say.Count(v.Campaigns))}, true
 	}
 	return cause{}, false
@@ -116,7 +116,7 @@ func (in *input) nameElectionMistake(found []model.Cause, v timeline.Vacancy) ex
 	case slices.ContainsFunc(found[0].Evidence, in.isSenderPanic):
 		why.mistake, why.says = "sender-panics", "no leader: a thread panics in every campaign, and no vote request arrives"
 	case len(missing) > 0 && found[0].Name == causes.StepError:
-		why.mistake, why.says = "group-not-created", say.Format("no leader: this Raft group does not exist on {}", say.Nodes(missing))
+		why.mistake, why.says = "group-not-created", say.Format("no leader: this Raft group does not exist on {}", say.Nodes(in, missing))
 	default:
 		return in.suggestUnsentVotes(found)
 	}

@@ -177,11 +177,11 @@ func (in *input) observeStops(all ...absence) (found []cause) {
 	for _, a := range all {
 		switch {
 		case a.restart.OK():
-			found = append(found, in.blameAbsence(&a, causes.NodeDown, say.Format("node {} was down until it was restarted", say.ID(a.Node)),
-				in.quote(a.restart, "node {} restarts", say.ID(a.Node))))
+			found = append(found, in.blameAbsence(&a, causes.NodeDown, say.Format("node {} was down until it was restarted", say.ID(in, a.Node)),
+				in.quote(a.restart, "node {} restarts", say.ID(in, a.Node))))
 		case a.kind == processStopped:
-			found = append(found, in.blameAbsence(&a, causes.NodeDown, say.Format("node {} stopped logging and responding", say.ID(a.Node)),
-				in.quote(in.timeline.Lane(a.Node).End(), "the last recognised line of node {}", say.ID(a.Node))))
+			found = append(found, in.blameAbsence(&a, causes.NodeDown, say.Format("node {} stopped logging and responding", say.ID(in, a.Node)),
+				in.quote(in.timeline.Lane(a.Node).End(), "the last recognised line of node {}", say.ID(in, a.Node))))
 		}
 	}
 	return found
@@ -266,10 +266,10 @@ func (in *input) findAbsentMember(n model.NodeID) []*span {
 	}
 
 	// The count begins at the last response. Earlier requests may lack theirs too, and those in the absence may get theirs after it.
-	end, leader, requests := in.endOfAbsence(&last), say.ID(a.Tenure.Leader), say.CountOf(a.Requests, "request")
-	summary := say.Format("node {} has not responded to the last {} from leader {}", say.ID(n), requests, leader)
+	end, leader, requests := in.endOfAbsence(&last), say.ID(in, a.Tenure.Leader), say.CountOf(a.Requests, "request")
+	summary := say.Format("node {} has not responded to the last {} from leader {}", say.ID(in, n), requests, leader)
 	if end.OK() {
-		summary = say.Format("node {} did not respond while leader {} sent it {}", say.ID(n), leader, requests)
+		summary = say.Format("node {} did not respond while leader {} sent it {}", say.ID(in, n), leader, requests)
 	}
 
 	r := in.newDegraded(a.First, in.observeStops(a), summary)
@@ -277,7 +277,7 @@ func (in *input) findAbsentMember(n model.NodeID) []*span {
 	if h := absencePoints[a.kind]; h != nil {
 		r.MemberPoint = h.Name
 	}
-	return in.restOn(r, in.proveUnheard(&a), say.Format("a response from node {} to leader {}", say.ID(n), say.ID(a.Tenure.Leader)))
+	return in.restOn(r, in.proveUnheard(&a), say.Format("a response from node {} to leader {}", say.ID(in, n), say.ID(in, a.Tenure.Leader)))
 }
 
 func absenceDuration(a *timeline.Absence) time.Duration {

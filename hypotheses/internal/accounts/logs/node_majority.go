@@ -29,7 +29,7 @@ func (in *input) findQuorumDown() []*span {
 	last := down[who[0]]
 	var why []model.Quote
 	for _, n := range who {
-		why = check.AddQuotes(why, in.quote(down[n], "node {} is down", say.ID(n))...)
+		why = check.AddQuotes(why, in.quote(down[n], "node {} is down", say.ID(in, n))...)
 		if down[n].Event().Time > last.Event().Time {
 			last = down[n]
 		}
@@ -40,7 +40,7 @@ func (in *input) findQuorumDown() []*span {
 	}
 
 	summary := say.Format("{} of {} voters are down, which leaves no quorum: no write can commit",
-		say.Nodes(who), say.Voters(voters.At, len(voters.All())))
+		say.Nodes(in, who), say.Voters(voters.At, len(voters.All())))
 	r := in.newSpan(check.Down, last, termAt(last), summary, cause{causes.DeadVoters, who, summary, why})
 	return one(in.confirm(r, catalogue.NoQuorum))
 }
@@ -141,7 +141,7 @@ func (in *input) findAbsentMajority() []*span {
 	}
 
 	leader := newest.Tenure.Leader
-	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term, say.Format("no majority responds to leader {}", say.ID(leader)),
+	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term, say.Format("no majority responds to leader {}", say.ID(in, leader)),
 		in.observeStops(absent...)...)
 	r.Nodes, r.absences = generic.SortedKeys(since), absent
 	r.setLeader(leader)
@@ -159,7 +159,7 @@ func (in *input) findAbsentMajority() []*span {
 			break
 		}
 	}
-	return in.restOn(in.confirm(r, point), in.proveUnheard(&newest), say.Format("a response from a majority to leader {}", say.ID(leader)))
+	return in.restOn(in.confirm(r, point), in.proveUnheard(&newest), say.Format("a response from a majority to leader {}", say.ID(in, leader)))
 }
 
 // findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
@@ -175,11 +175,11 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 			silent[n] = in.timeline.Lane(n).End()
 			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
 			errors = append(errors, in.cite(failure, "transport error")...)
-			ends = append(ends, in.quote(silent[n], "the last recognised line of node {}", say.ID(n))...)
+			ends = append(ends, in.quote(silent[n], "the last recognised line of node {}", say.ID(in, n))...)
 		}
 	}
 
-	return silentVotersCause(generic.SortedKeys(silent), append(errors, ends...)), lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
+	return silentVotersCause(in, generic.SortedKeys(silent), append(errors, ends...)), lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
 }
 
 // hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.

@@ -19,10 +19,10 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	summary := say.Format("{} crashed[[: {}]]", sayProcess(l.Node), sayText(p))
+	summary := say.Format("{} crashed[[: {}]]", sayProcess(in, l.Node), sayText(p))
 	role, _ := l.RoleAt(p.I)
 	if exit, _ := l.Exit(); exit != p {
-		summary = say.Format("a thread of {} panicked, and the process kept running[[: {}]]", say.Node(l.Node), sayText(p))
+		summary = say.Format("a thread of {} panicked, and the process kept running[[: {}]]", say.Node(in, l.Node), sayText(p))
 		line := in.cite(p, "the panic")
 		r := in.newSpan(check.Open, p, role.Term, summary, in.panicCauses(l.Node)...)
 		r.SuspectAny(catalogue.Points, line, "fix the panic first; RUST_BACKTRACE=1 shows its callers")
@@ -52,9 +52,9 @@ func (in *input) findRestartAfterPanic(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	found := []cause{{causes.NodeRestart, []model.NodeID{l.Node}, say.Format("node {} crashed and was restarted", say.ID(l.Node)),
+	found := []cause{{causes.NodeRestart, []model.NodeID{l.Node}, say.Format("node {} crashed and was restarted", say.ID(in, l.Node)),
 		in.quote(p, "it crashed here")}}
-	r := in.newDegraded(p, append(found, in.panicCauses(l.Node)...), say.Format("node {} panicked and was restarted", say.ID(l.Node)))
+	r := in.newDegraded(p, append(found, in.panicCauses(l.Node)...), say.Format("node {} panicked and was restarted", say.ID(in, l.Node)))
 	if commit := in.findCommitSince(l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)); commit.Lane == l {
 		r.To = momentAt(commit)
 	}
@@ -78,9 +78,9 @@ func (in *input) findOverload(l *timeline.Lane) []*span {
 	first, last := late[0], late[len(late)-1]
 	return one(in.newDegraded(first,
 		[]cause{{causes.Overloaded, []model.NodeID{l.Node},
-			say.Format("node {} is running late ({})[[: {}]]", say.ID(l.Node), say.Times(len(late)), sayText(first)),
+			say.Format("node {} is running late ({})[[: {}]]", say.ID(in, l.Node), say.Times(len(late)), sayText(first)),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
-		say.Format("node {} cannot keep up", say.ID(l.Node))))
+		say.Format("node {} cannot keep up", say.ID(in, l.Node))))
 }
 
 // findPause looks for a node that paused and resumed without a restart, while others waited for it.
@@ -92,19 +92,19 @@ func (in *input) findPause(l *timeline.Lane) []*span {
 
 	meanwhile := "a quorum kept working"
 	if role, _ := l.RoleAt(gap.Last + 1); role.Role == model.Leader {
-		meanwhile = say.Format("node {} replaced it as the leader", say.ID(gap.Witness.Lane.Node))
+		meanwhile = say.Format("node {} replaced it as the leader", say.ID(in, gap.Witness.Lane.Node))
 	} else if gap.Deposed {
-		meanwhile = say.Format("leader {} stepped down meanwhile", say.ID(gap.Witness.Lane.Node))
+		meanwhile = say.Format("leader {} stepped down meanwhile", say.ID(in, gap.Witness.Lane.Node))
 	}
 
 	silence := say.Elapsed(l.Proof(gap.Last), l.Proof(gap.Last+1), gap.Silence)
 	r := in.newDegraded(l.Proof(gap.Last),
 		[]cause{{causes.ProcessPaused, []model.NodeID{l.Node},
-			say.Format("node {}'s log pauses for {} and resumes without a restart, while node {} keeps logging", say.ID(l.Node),
-				silence, say.ID(gap.Witness.Lane.Node)),
+			say.Format("node {}'s log pauses for {} and resumes without a restart, while node {} keeps logging", say.ID(in, l.Node),
+				silence, say.ID(in, gap.Witness.Lane.Node)),
 			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the gap"),
 				in.quote(l.Proof(gap.Last+1), "the first line after the gap")...)}},
-		say.Format("node {} logged nothing for {}, and {}", say.ID(l.Node), silence, say.Part(meanwhile)))
+		say.Format("node {} logged nothing for {}, and {}", say.ID(in, l.Node), silence, say.Part(meanwhile)))
 
 	r.To = momentAt(l.Proof(gap.Last + 1))
 	return one(r)
@@ -127,19 +127,20 @@ func (in *input) panicCauses(n model.NodeID) []cause {
 	switch {
 	case mentions(text, "tocommit(", "[committed(") && strings.Contains(text, "out of range"):
 		return []cause{{causes.LogLost, who,
-			say.Format("node {}'s log is shorter than what it acknowledged", say.ID(n)), in.cite(p, p.Event().Text)}}
+			say.Format("node {}'s log is shorter than what it acknowledged", say.ID(in, n)), in.cite(p, p.Event().Text)}}
 	case errclass.OfPanic(text) == model.Corrupted:
-		return []cause{{causes.LogCorrupt, who, say.Format("node {} read invalid data from its storage", say.ID(n)), in.cite(p, p.Event().Text)}}
+		return []cause{{causes.LogCorrupt, who, say.Format("node {} read invalid data from its storage", say.ID(in, n)),
+			in.cite(p, p.Event().Text)}}
 	case errclass.OfPanic(text) == model.DiskFull:
-		return []cause{{causes.DiskFull, who, say.Format("node {}'s disk is full", say.ID(n)), in.cite(p, p.Event().Text)}}
+		return []cause{{causes.DiskFull, who, say.Format("node {}'s disk is full", say.ID(in, n)), in.cite(p, p.Event().Text)}}
 	}
 	return nil
 }
 
 // sayProcess names a node as the subject of a sentence. Its ID is 0 if no line shows it.
-func sayProcess(n model.NodeID) say.Value {
+func sayProcess(namer model.Namer, n model.NodeID) say.Value {
 	if n == 0 {
 		return say.Words("the process")
 	}
-	return say.Node(n)
+	return say.Node(namer, n)
 }

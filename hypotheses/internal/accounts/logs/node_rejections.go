@@ -144,10 +144,10 @@ func isBackingOff(rejects []timeline.Proof, rounds int) bool {
 func (in *input) judgeRejections(r refusal) *span {
 	leader := say.Words("the leader")
 	if r.leader != 0 {
-		leader = say.Clause("leader {}", say.ID(r.leader))
+		leader = say.Clause("leader {}", say.ID(in, r.leader))
 	}
 	summary := say.Format("node {} keeps rejecting appends from {} at entry {} ({})",
-		say.ID(r.follower), leader, sayIndex(r.last, r.index), say.Times(r.times))
+		say.ID(in, r.follower), leader, sayIndex(r.last, r.index), say.Times(r.times))
 	if r.isCommitted {
 		summary += ", although it has committed that entry"
 	}

@@ -41,12 +41,12 @@ func (in *input) findUnknownVoter(n model.NodeID) []*span {
 
 		at := own[len(own)-1]
 		found := cause{causes.NotAVoter, []model.NodeID{n},
-			say.Format("the configuration of leader {} does not include node {}", say.ID(ten.Leader), say.ID(n)),
-			check.AddQuotes(in.quote(at, "the configuration according to node {}", say.ID(n)),
-				in.quote(theirs[len(theirs)-1], "the configuration of leader {}", say.ID(ten.Leader))...)}
+			say.Format("the configuration of leader {} does not include node {}", say.ID(in, ten.Leader), say.ID(in, n)),
+			check.AddQuotes(in.quote(at, "the configuration according to node {}", say.ID(in, n)),
+				in.quote(theirs[len(theirs)-1], "the configuration of leader {}", say.ID(in, ten.Leader))...)}
 
 		return one(in.newDegraded(at, []cause{found},
-			say.Format("node {} considers itself a voter, but is not in the leader's configuration", say.ID(n))))
+			say.Format("node {} considers itself a voter, but is not in the leader's configuration", say.ID(in, n))))
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func (in *input) findLaggingVoter(n model.NodeID) []*span {
 	}
 
 	c.ruling.Point, c.blocked = catalogue.PointAt(p.Stop), []*timeline.Place{p}
-	r := in.newDegraded(at, nil, say.Format("node {} lags behind while a quorum continues without it", say.ID(n)))
+	r := in.newDegraded(at, nil, say.Format("node {} lags behind while a quorum continues without it", say.ID(in, n)))
 	r.entries, r.To = []*stalledEntry{c}, momentAt(in.findUnloggedLeader(n))
 	r.Followers = []model.Place{*c.place(p)}
 	r.Absence = p.Marks[p.Stop].Absence
@@ -158,10 +158,10 @@ func (in *input) findStuckProgress(s *timeline.Stall, n model.NodeID) []*span {
 
 	last := rows[len(rows)-1]
 	summary := say.Format("node {} stays at index {} while a quorum commits up to {}",
-		say.ID(n), sayIndex(last, s.Commit), sayIndex(l.Proof(s.To-1), s.Last))
+		say.ID(in, n), sayIndex(last, s.Commit), sayIndex(l.Proof(s.To-1), s.Last))
 	var found []cause
 	if last.Event().Progress.State == model.Snapshot {
-		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node {}", say.ID(n))}}
+		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node {}", say.ID(in, n))}}
 	}
 	r := in.newDegraded(rows[0], found, summary)
 	r.To = momentAt(in.findUnloggedLeader(n))
@@ -218,27 +218,27 @@ func (in *input) findIgnoredNode(n model.NodeID) []*span {
 	}
 
 	ten := tenures[len(tenures)-1]
-	summary := say.Format("node {} has started, but no leader sends it an append or a heartbeat", say.ID(n))
+	summary := say.Format("node {} has started, but no leader sends it an append or a heartbeat", say.ID(in, n))
 	var found []cause
 	voters := in.timeline.VotersOf(ten.Lane, ten.End)
 	if len(held) > 0 {
 		found = []cause{{causes.DroppedBeforeSend, []model.NodeID{n}, summary, in.quote(held[0], heldCaption)}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
 		found = []cause{{causes.NotAVoter, []model.NodeID{n}, summary,
-			check.AddQuotes(in.quote(boot, "node {} starts", say.ID(n)), in.quote(voters.At, "the leader's voters")...)}}
+			check.AddQuotes(in.quote(boot, "node {} starts", say.ID(in, n)), in.quote(voters.At, "the leader's voters")...)}}
 	}
 
 	r := in.newDegraded(boot, found, summary)
-	r.Followers = []model.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
+	r.Followers = []model.Place{{Node: in.NodeName(n), Voter: found == nil || len(held) > 0, Logged: true,
 		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
-		Summary: summary, Evidence: in.quote(boot, "node {} starts", say.ID(n))}}
+		Summary: summary, Evidence: in.quote(boot, "node {} starts", say.ID(in, n))}}
 	r.stopMember(timeline.Sent, ten.Leader)
 
 	unsent := expectInTenure(ten, timeline.SendLine(model.MsgApp), waited)
 	if len(held) > 0 {
 		unsent = timeline.ExpectHandOver(held[0], held[0].Lane.End().I+1, len(held))
 	}
-	return in.restOn(r, in.prove(unsent), say.Format("an append or a heartbeat to node {}", say.ID(n)))
+	return in.restOn(r, in.prove(unsent), say.Format("an append or a heartbeat to node {}", say.ID(in, n)))
 }
 
 // findDownNode looks for a node that is down while a quorum commits without it.
@@ -257,7 +257,7 @@ func (in *input) findDownNode(n model.NodeID) []*span {
 	if in.findCommitSince(by).OK() {
 		rest = "a quorum continues without it"
 	}
-	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), say.Format("node {} is down, and {}", say.ID(n), say.Part(rest))))
+	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), say.Format("node {} is down, and {}", say.ID(in, n), say.Part(rest))))
 }
 
 // mayHaveLeft reports whether a node that has shut down may have been removed before the leader's log begins: no logged configuration
@@ -311,10 +311,10 @@ func (in *input) findReturnedNode(n model.NodeID) []*span {
 		return nil
 	}
 
-	summary := say.Format("node {} was down, then restarted and caught up", say.ID(n))
+	summary := say.Format("node {} was down, then restarted and caught up", say.ID(in, n))
 	r := in.newDegraded(refused, []cause{{causes.NodeRestart, []model.NodeID{n}, summary,
-		check.AddQuotes(in.quote(refused, "node {} refuses connections", say.ID(n)),
-			in.quote(start, "node {} restarts", say.ID(n))...)}}, summary)
+		check.AddQuotes(in.quote(refused, "node {} refuses connections", say.ID(in, n)),
+			in.quote(start, "node {} restarts", say.ID(in, n))...)}}, summary)
 	r.To = momentAt(start)
 	return one(r)
 }
@@ -342,7 +342,7 @@ func (in *input) findIsolatedNode(n model.NodeID) []*span {
 		}
 
 		r := in.newDegraded(l.Proof(v.From), nil,
-			say.Format("node {} {} {} while the others had a leader", say.ID(n), say.Part(did), say.Times(v.Campaigns)))
+			say.Format("node {} {} {} while the others had a leader", say.ID(in, n), say.Part(did), say.Times(v.Campaigns)))
 		r.vacancies, r.isOfValues = []timeline.Vacancy{v}, true
 		last := l.Vacancies()[len(l.Vacancies())-1]
 		if !last.Open && (l.Commits(last.To) > 0 || isFollowing(l, last.To)) {
@@ -412,14 +412,14 @@ func (in *input) judgeSingleLog(v timeline.Vacancy) *span {
 	at := v.Lane.Proof(v.From)
 	logs := "the logs of the other nodes"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		logs = describeLogOf(missing)
+		logs = describeLogOf(in, missing)
 	} else if len(in.timeline.Lanes) > 1 {
 		logs = "more of the other nodes' logs, or check that those nodes are still running"
 	}
 
 	r := in.newSpan(check.Open, at, termAt(at),
 		say.Format("node {} had no leader and campaigned {}; the other nodes' logs would show whether they had one",
-			say.ID(l.Node), say.Times(v.Campaigns)))
+			say.ID(in, l.Node), say.Times(v.Campaigns)))
 	r.vacancies = []timeline.Vacancy{v}
 	_, hi := l.Bounds()
 	if !v.Open {

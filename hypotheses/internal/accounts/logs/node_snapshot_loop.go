@@ -40,10 +40,10 @@ func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*s
 	}
 
 	found := cause{causes.SnapshotLoop, []model.NodeID{c.To},
-		say.Format("node {} is sent {} snapshots, each newer than the previous one", say.ID(c.To), say.Count(len(sent))),
+		say.Format("node {} is sent {} snapshots, each newer than the previous one", say.ID(in, c.To), say.Count(len(sent))),
 		check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}
 	r := in.newDegraded(first, []cause{found},
-		say.Format("node {} is repeatedly sent snapshots while a quorum continues without it", say.ID(c.To)))
+		say.Format("node {} is repeatedly sent snapshots while a quorum continues without it", say.ID(in, c.To)))
 	return one(r)
 }
 
@@ -123,13 +123,14 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 	snapshots := l.Sends(c)
 	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
 		len(accepts) > 3*in.patience.Rounds && last.I > accepts[len(accepts)-2].I {
-		summary := say.Format("node {} keeps accepting snapshots, but leader {} sends it no append afterwards", say.ID(c.To), say.ID(ten.Leader))
+		summary := say.Format("node {} keeps accepting snapshots, but leader {} sends it no append afterwards", say.ID(in, c.To),
+			say.ID(in, ten.Leader))
 		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []model.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
 		r.stopMember(timeline.Matched, ten.Leader)
 
 		proof := in.prove(expectUntil(accepts[0], ten.End, timeline.SendLine(model.MsgApp), len(accepts)), timeline.LineOf(model.Sent))
-		return in.restOn(r, proof, say.Format("an append to node {} after its snapshots", say.ID(c.To)))
+		return in.restOn(r, proof, say.Format("an append to node {} after its snapshots", say.ID(in, c.To)))
 	}
 	return nil
 }

@@ -30,9 +30,9 @@ func (in *input) findStorageFault(l *timeline.Lane) []*span {
 	first, last := slow[0], slow[len(slow)-1]
 	return one(in.newDegraded(first,
 		[]cause{{causes.SlowDisk, []model.NodeID{l.Node},
-			say.Format("node {}'s storage is slow ({})[[: {} took {}]]", say.ID(l.Node), say.Times(len(slow)), sayText(first), say.Took(first)),
+			say.Format("node {}'s storage is slow ({})[[: {} took {}]]", say.ID(in, l.Node), say.Times(len(slow)), sayText(first), say.Took(first)),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
-		say.Format("node {}'s storage is slow", say.ID(l.Node))))
+		say.Format("node {}'s storage is slow", say.ID(in, l.Node))))
 }
 
 // findSlowWrites infers a slow disk from timestamps: the node's loop repeatedly delays work by a heartbeat interval after
@@ -48,9 +48,9 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*span {
 		[]cause{{causes.SlowDisk, []model.NodeID{l.Node},
 			say.Format(
 				"incoming messages on node {} wait {} for disk writes ({}), with a heartbeat interval of {}: its disk is too slow for this cluster",
-				say.ID(l.Node), say.Median(first, t.Wait), say.Times(len(t.Slow)), say.Median(first, t.Beat)),
+				say.ID(in, l.Node), say.Median(first, t.Wait), say.Times(len(t.Slow)), say.Median(first, t.Beat)),
 			check.AddQuotes(in.quote(first, "the first slow write"), in.quote(last, "the last slow write")...)}},
-		say.Format("node {}'s writes are slow", say.ID(l.Node))))
+		say.Format("node {}'s writes are slow", say.ID(in, l.Node))))
 }
 
 // judgeStorageError judges a storage error. It is known to have blocked no write only if the node commits afterwards, or the
@@ -62,7 +62,7 @@ func (in *input) judgeStorageError(p timeline.Proof) []*span {
 	before, _ := l.CommitAt(p.I)
 	after, _ := l.CommitAt(hi)
 	if voters := in.allVoters(); after > before || in.canOthersCommit(l.Node, map[model.NodeID]timeline.Proof{l.Node: p}, &voters) {
-		return one(in.newDegraded(p, found, say.Format("node {}'s storage failed, and a quorum kept working", say.ID(l.Node))))
+		return one(in.newDegraded(p, found, say.Format("node {}'s storage failed, and a quorum kept working", say.ID(in, l.Node))))
 	}
 
 	role, _ := l.RoleAt(p.I)
@@ -81,7 +81,9 @@ func mentions(text string, words ...string) bool {
 // that has lost both has lost its disk.
 func (in *input) findLostHardState(l *timeline.Lane) []*span {
 	vote, row, was, now, ok := in.timeline.TermLostAfterRestart(l)
-	hasLostLog := func(v *violation) bool { return v.Name == causes.LogLost && slices.Contains(v.Nodes, l.Node.String()) }
+	hasLostLog := func(v *violation) bool {
+		return v.Name == causes.LogLost && slices.Contains(v.Nodes, in.NodeName(l.Node))
+	}
 	if !ok || in.isTrace() || slices.ContainsFunc(in.violations, hasLostLog) {
 		return nil
 	}
@@ -94,10 +96,10 @@ func (in *input) findLostHardState(l *timeline.Lane) []*span {
 
 	found := cause{causes.HardstateUnpersisted, []model.NodeID{l.Node},
 		say.Format("node {} restarts with its log up to {}, but in term {} instead of {}: its {} was not persisted",
-			say.ID(l.Node), sayIndex(cmp.Or(lastRow, row), last), sayTerm(row, now), sayTerm(vote, was), say.Part(in.word("{HardState}"))),
+			say.ID(in, l.Node), sayIndex(cmp.Or(lastRow, row), last), sayTerm(row, now), sayTerm(vote, was), say.Part(in.word("{HardState}"))),
 		check.AddQuotes(in.quote(vote, "it voted or responded in term {}", sayTerm(vote, was)),
 			in.quote(row, "after a restart its term is {}", sayTerm(row, now))...)}
-	r := in.newDegraded(row, []cause{found}, say.Format("node {} lost its term and vote in a restart, but kept its log", say.ID(l.Node)))
+	r := in.newDegraded(row, []cause{found}, say.Format("node {} lost its term and vote in a restart, but kept its log", say.ID(in, l.Node)))
 	r.isBreach = true
 	return one(r)
 }

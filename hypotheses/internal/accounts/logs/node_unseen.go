@@ -31,7 +31,7 @@ func (in *input) findUnseenVoter() []*span {
 			continue
 		}
 
-		says, _ := say.Clause("no line shows node {} in the term of leader {}", say.ID(l.Node), say.ID(ten.Leader)).Text()
+		says, _ := say.Clause("no line shows node {} in the term of leader {}", say.ID(in, l.Node), say.ID(in, ten.Leader)).Text()
 		r := in.newSpan(check.Open, ten.Lane.Proof(ten.Begin), ten.Term, says)
 		r.SuspectAny(catalogue.Points, in.quote(l.End(), "its last recognised line"), "check that this node runs, and add its whole log")
 		return one(r)

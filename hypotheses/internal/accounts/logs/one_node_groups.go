@@ -44,11 +44,11 @@ func (in *input) findOneNodeGroups() []*span {
 
 	var lines []model.Quote
 	for _, n := range who {
-		lines = check.AddQuotes(lines, in.quote(alone[n], "node {} leads alone", say.ID(n))...)
+		lines = check.AddQuotes(lines, in.quote(alone[n], "node {} leads alone", say.ID(in, n))...)
 	}
 
 	at := alone[who[0]]
-	says := say.Format("{} each lead without knowing of the others: every node formed its own cluster", say.Nodes(who))
+	says := say.Format("{} each lead without knowing of the others: every node formed its own cluster", say.Nodes(in, who))
 	r := in.newSpan(check.Down, at, termAt(at), says,
 		cause{causes.OneNodeGroups, who, "each leads the group with itself as the only voter", lines})
 	r.Assumes = assumes

@@ -75,7 +75,7 @@ func (in *input) newRefusalSpan(reason string, all []refusals) *span {
 	for _, r := range all {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
 		found = append(found,
-			cause{reason, []model.NodeID{first.Lane.Node}, say.Format("node {}: {}", say.ID(first.Lane.Node), say.Words(refusalWords[reason])),
+			cause{reason, []model.NodeID{first.Lane.Node}, say.Format("node {}: {}", say.ID(in, first.Lane.Node), say.Words(refusalWords[reason])),
 				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
 	}
 
@@ -84,7 +84,7 @@ func (in *input) newRefusalSpan(reason string, all []refusals) *span {
 	role, _ := first.Lane.RoleAt(first.I + 1)
 
 	says := say.Format("node {} rejects proposals ({}): {}",
-		say.ID(first.Lane.Node), say.Times(len(lead.lines)), say.Words(refusalWords[reason]))
+		say.ID(in, first.Lane.Node), say.Times(len(lead.lines)), say.Words(refusalWords[reason]))
 	r := in.newSpan(check.Down, first, role.Term, says, found...)
 	r.setLeader(role.Lead)
 	if lead.mayBeRetried {

@@ -91,7 +91,7 @@ func (in *input) judgeForwards(all []lostForwards) []*span {
 		}
 
 		found = append(found, cause{causes.ForwardLost, who,
-			say.Format("node {} forwards proposals to node {}, but {}", say.ID(sender), say.ID(f.To), say.Part(detail)),
+			say.Format("node {} forwards proposals to node {}, but {}", say.ID(in, sender), say.ID(in, f.To), say.Part(detail)),
 			check.AddQuotes(in.quote(f.lines[0], "the first lost proposal"), in.quote(f.lines[len(f.lines)-1], "the last lost proposal")...)})
 		if f.failure.OK() {
 			found = append(found, in.transportCause(f.To, f.failure)...)
@@ -100,7 +100,7 @@ func (in *input) judgeForwards(all []lostForwards) []*span {
 
 	f, first := all[0], all[0].lines[0]
 	says := say.Format("{} proposals that node {} forwards to node {} do not arrive",
-		say.Count(len(f.lines)), say.ID(first.Lane.Node), say.ID(f.To))
+		say.Count(len(f.lines)), say.ID(in, first.Lane.Node), say.ID(in, f.To))
 	r := in.newSpan(check.Lost, first, termAt(first), says, found...)
 	r.setLeader(f.To)
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
@@ -111,7 +111,7 @@ func (in *input) judgeForwards(all []lostForwards) []*span {
 	} else if f.failure.OK() && !proof.OK() { // the transport's error states the loss
 		return one(r)
 	}
-	return in.restOn(r, proof, say.Format("that the proposals of node {} reach node {}", say.ID(first.Lane.Node), say.ID(f.To)))
+	return in.restOn(r, proof, say.Format("that the proposals of node {} reach node {}", say.ID(in, first.Lane.Node), say.ID(in, f.To)))
 }
 
 // findAbsenceAround returns the absence of a follower that has ended, and is long enough to have lost its messages from first to last.
@@ -197,7 +197,7 @@ func (in *input) findUnappendedProposals() []*span {
 	}
 
 	summary := say.Format("leader {} receives {} forwarded proposals, but its last index goes only from {} to {}",
-		say.ID(l.Node), say.Count(len(forwards)), sayIndex(first, before), sayIndex(l.Proof(ten.End-1), after))
+		say.ID(in, l.Node), say.Count(len(forwards)), sayIndex(first, before), sayIndex(l.Proof(ten.End-1), after))
 	r := in.newSpan(check.Lost, first, ten.Term, summary,
 		cause{causes.StepError, []model.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
 	r.setLeader(l.Node)

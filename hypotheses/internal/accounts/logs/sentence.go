@@ -45,13 +45,15 @@ func sayError(at timeline.Proof) say.Value {
 func (in *input) sayType(t model.MessageType) say.Value { return say.Message(in.shows.Names(), t) }
 
 // sayAre returns "node 2 is" or "nodes 2 and 3 are".
-func sayAre(nodes []model.NodeID) say.Value {
-	return say.Clause("{} {}", say.Nodes(nodes), say.Plural(len(nodes), "is", "are"))
+func sayAre(namer model.Namer, nodes []model.NodeID) say.Value {
+	return say.Clause("{} {}", say.Nodes(namer, nodes), say.Plural(len(nodes), "is", "are"))
 }
 
-func describeLogOf(nodes []model.NodeID) string { return say.Format("the log of {}", say.Nodes(nodes)) }
+func describeLogOf(namer model.Namer, nodes []model.NodeID) string {
+	return say.Format("the log of {}", say.Nodes(namer, nodes))
+}
 
 // describeSendError says what the transport of a line's node reports about a peer.
-func describeSendError(at timeline.Proof, to model.NodeID) string {
-	return say.Format("the transport from node {} to node {} reports: {}", say.ID(at.Lane.Node), say.ID(to), sayError(at))
+func describeSendError(namer model.Namer, at timeline.Proof, to model.NodeID) string {
+	return say.Format("the transport from node {} to node {} reports: {}", say.ID(namer, at.Lane.Node), say.ID(namer, to), sayError(at))
 }

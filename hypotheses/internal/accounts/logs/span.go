@@ -101,7 +101,7 @@ func (in *input) newSpan(state check.State, at timeline.Proof, term model.Term, 
 	if term > 0 {
 		r.Term = new(uint64(term))
 	}
-	r.SetCauses(mergeCauses(found))
+	r.SetCauses(mergeCauses(in, found))
 	for _, c := range found {
 		if c.name == r.fault() {
 			r.Nodes = append(r.Nodes, c.nodes...)
@@ -158,7 +158,7 @@ func (r *span) stopMember(g timeline.Gate, leader model.NodeID) {
 // setLeader records the leader, unless n is 0.
 func (r *span) setLeader(n model.NodeID) {
 	if n != 0 {
-		r.Leader = new(n.String())
+		r.Leader = new(r.in.NodeName(n))
 	}
 }
 
@@ -206,10 +206,10 @@ func firstOf(finds ...func() []*span) []*span {
 	return nil
 }
 
-func formatIDs(nodes []model.NodeID) []string {
+func formatIDs(namer model.Namer, nodes []model.NodeID) []string {
 	out := make([]string, len(nodes))
 	for i, n := range nodes {
-		out[i] = n.String()
+		out[i] = namer.NodeName(n)
 	}
 	return out
 }

@@ -154,5 +154,5 @@ func (in *input) restatesJournal(c model.Cause) bool {
 }
 
 func (in *input) listNodes(c model.Cause) []model.NodeID {
-	return generic.Filter(in.timeline.Nodes, func(n model.NodeID) bool { return slices.Contains(c.Nodes, n.String()) })
+	return generic.Filter(in.timeline.Nodes, func(n model.NodeID) bool { return slices.Contains(c.Nodes, in.NodeName(n)) })
 }

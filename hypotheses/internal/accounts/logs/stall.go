@@ -30,6 +30,9 @@ type stalledEntry struct {
 	guessedCause string // the lines fit the causes after this one just as well
 }
 
+// NodeName implements [model.Namer].
+func (c *stalledEntry) NodeName(id model.NodeID) string { return c.in.NodeName(id) }
+
 // listStalledEntries returns the stuck entries of all leaders, in the order of their terms.
 func (in *input) listStalledEntries() []*stalledEntry {
 	if in.stalled != nil {
@@ -80,7 +83,7 @@ func (c *stalledEntry) sayTerm() say.Value { return sayTerm(c.Begin(), c.term())
 func (c *stalledEntry) sayIndex() say.Value { return sayIndex(c.Begin(), c.Stall.Index) }
 
 func (c *stalledEntry) sayEntry() say.Value {
-	return say.Clause("entry {} of leader {} in term {}", c.sayIndex(), say.ID(c.Stall.Tenure.Leader), c.sayTerm())
+	return say.Clause("entry {} of leader {} in term {}", c.sayIndex(), say.ID(c, c.Stall.Tenure.Leader), c.sayTerm())
 }
 
 // isAcknowledged reports whether a majority holds the entry.

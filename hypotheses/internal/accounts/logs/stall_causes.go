@@ -29,7 +29,7 @@ func explainEntries(x symptom) (found explanation) {
 func (c stalledEntry) listCauses() []model.Cause {
 	point := c.ruling.Point
 	if point == nil {
-		list := mergeCauses(c.addNodeCauses(c.possibleCauses(c.ruling)))
+		list := mergeCauses(c.in, c.addNodeCauses(c.possibleCauses(c.ruling)))
 		for i := range list {
 			list[i].Suggested = c.restsOnEndOfLog(&list[i])
 		}
@@ -41,7 +41,7 @@ func (c stalledEntry) listCauses() []model.Cause {
 
 	found := gateCauses(point, &c, c.blocked)
 	if c.isOfOneVoter {
-		return mergeCauses(found)
+		return mergeCauses(c.in, found)
 	}
 
 	// If a majority has the entry, other nodes' faults are no cause.
@@ -49,7 +49,7 @@ func (c stalledEntry) listCauses() []model.Cause {
 		found = c.addNodeCauses(found)
 	}
 
-	list := mergeCauses(found)
+	list := mergeCauses(c.in, found)
 	if len(list) > 0 && list[0].Name == c.guessedCause {
 		list[0].Suggested = true
 	}
@@ -77,7 +77,7 @@ func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Pl
 func (c *stalledEntry) restsOnEndOfLog(x *model.Cause) bool {
 	return (x.Name == causes.ProcessPaused || x.Name == causes.NodeDown) && !slices.ContainsFunc(c.Places, func(p timeline.Place) bool {
 		onlyEndsEarly := p.Quiet.OK() && !p.Asleep.OK() && !p.Down.OK()
-		return !onlyEndsEarly && slices.Contains(x.Nodes, p.Node.String())
+		return !onlyEndsEarly && slices.Contains(x.Nodes, c.NodeName(p.Node))
 	})
 }
 
@@ -100,7 +100,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 		p := &c.Places[i]
 		if p.Asleep.OK() {
 			out = append(out, cause{causes.ProcessPaused, []model.NodeID{p.Node},
-				say.Format("node {}'s log pauses, then resumes without a restart; the append appears after the pause", say.ID(p.Node)),
+				say.Format("node {}'s log pauses, then resumes without a restart; the append appears after the pause", say.ID(c, p.Node)),
 				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the gap"),
 					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the gap")...)})
 		}
@@ -110,12 +110,12 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 		}
 
 		who := []model.NodeID{p.Node}
-		ev := c.in.quote(p.Quiet, "the last recognised line of node {}", say.ID(p.Node))
+		ev := c.in.quote(p.Quiet, "the last recognised line of node {}", say.ID(c, p.Node))
 		out = append(out, cause{causes.ProcessPaused, who,
 			say.Format("node {}'s log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
-				say.ID(p.Node)), ev},
+				say.ID(c, p.Node)), ev},
 			cause{causes.NodeDown, who,
-				say.Format("node {}'s log ends abruptly: the process may have exited, unless the log is truncated", say.ID(p.Node)), ev})
+				say.Format("node {}'s log ends abruptly: the process may have exited, unless the log is truncated", say.ID(c, p.Node)), ev})
 
 		// Sends to a paused process time out. Without such errors, check first whether it runs at all.
 		if p.EndsEarly && len(p.Failures) == 0 {
@@ -159,7 +159,7 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 		if q, ok := p.Lane.Last(model.Slow, hi); ok && q.I >= lo && !has(causes.SlowDisk) {
 			if where.IsAboutStorage(q.Event().Text) {
 				found = append(found, cause{causes.SlowDisk, who,
-					say.Format("node {} reports: {}[[ took {}]]", say.ID(p.Node), sayText(q), say.Took(q)),
+					say.Format("node {} reports: {}[[ took {}]]", say.ID(c, p.Node), sayText(q), say.Took(q)),
 					c.in.quote(q, "slow storage")})
 			}
 		}

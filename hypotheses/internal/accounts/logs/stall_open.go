@@ -93,5 +93,5 @@ func (c *stalledEntry) ask(r where.Ruling) string {
 	}
 
 	ask = cmp.Or(ask, "repeat the run for longer, and keep the whole log of each node")
-	return say.ForNodes(say.Phrase(ask), formatIDs(nodes))
+	return say.ForIDs(c, say.Phrase(ask), nodes)
 }

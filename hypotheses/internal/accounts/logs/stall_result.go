@@ -47,7 +47,7 @@ func (c *stalledEntry) newSpan() *span {
 	r := c.in.newSpan(state, c.Begin(), c.term(), "")
 	r.To, r.Assumes = momentAt(end), c.findAssumption()
 	r.Stall, r.entries = s, []*stalledEntry{c}
-	r.Leader, r.Term, r.Index = new(s.Tenure.Leader.String()), new(uint64(c.term())), c.in.reportIndex(s.Index)
+	r.Leader, r.Term, r.Index = new(c.NodeName(s.Tenure.Leader)), new(uint64(c.term())), c.in.reportIndex(s.Index)
 	if c.oldest != s.Index && c.IsHeldByMajority(c.oldest) {
 		r.Note = c.noteOldTerm()
 	}
@@ -110,7 +110,7 @@ func (c *stalledEntry) findAssumption() string {
 		}
 	}
 	if silent := c.listSilent(); len(silent) > 0 && c.ruling.Point != nil && !c.LacksQuorumWithout(c.DownVoters()) {
-		return say.ForNodes("the {log|logs} of {node} {was|were} not cut short", formatIDs(silent))
+		return say.ForIDs(c, "the {log|logs} of {node} {was|were} not cut short", silent)
 	}
 	return ""
 }
@@ -125,7 +125,7 @@ func (c *stalledEntry) noteOldTerm() *model.Note {
 		Name: causes.OldTermEntries,
 		Summary: say.Format("a majority has entry {}, which is from before leader {}'s term {}; "+
 			"Raft requires it to wait for entry {} of the leader's own term",
-			sayIndex(c.Begin(), c.oldest), say.ID(c.Stall.Tenure.Leader), c.sayTerm(), sayIndex(c.Begin(), c.OwnAt)),
+			sayIndex(c.Begin(), c.oldest), say.ID(c, c.Stall.Tenure.Leader), c.sayTerm(), sayIndex(c.Begin(), c.OwnAt)),
 		Evidence: c.in.quote(timeline.Proof{Lane: c.Stall.Tenure.Lane, I: c.Stall.From}, "the leader's log extends past it"),
 	}
 }
@@ -157,11 +157,11 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 	case !c.Stall.Open:
 		still = "committed late"
 	case isCommitted && r.State == check.Delayed:
-		still = say.Format("commits only under a later leader, node {}", say.ID(later.Lane.Node))
+		still = say.Format("commits only under a later leader, node {}", say.ID(c, later.Lane.Node))
 	}
 
 	if ruling.Point != nil {
-		why := cmp.Or(ruling.Why, describeGate(ruling.Gate, c.blocked))
+		why := cmp.Or(ruling.Why, describeGate(c, ruling.Gate, c.blocked))
 		r.Says = say.Format("{} {}: {}", c.sayEntry(), say.Part(still), say.Part(why))
 	} else {
 		r.Says = say.Format("{} {}; the failure point is unknown[[: {}]]", c.sayEntry(), say.Part(still), say.Part(ruling.Why))
@@ -178,7 +178,7 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 		case catalogue.ProposalDropped:
 			r.RuleOut(h, "the entry has an index, so the proposal was accepted")
 		case catalogue.NoLeader:
-			r.RuleOut(h, say.Format("node {} leads in term {}", say.ID(ten.Leader), c.sayTerm()))
+			r.RuleOut(h, say.Format("node {} leads in term {}", say.ID(c, ten.Leader), c.sayTerm()))
 		case catalogue.ApplyStalled:
 			r.RuleOut(h, "the entry is not committed, so there is nothing to apply")
 		default:
@@ -266,14 +266,14 @@ func (c *stalledEntry) describePlace(p *timeline.Place) model.Place {
 	out := c.Describe(p)
 	if p.Stop == timeline.Committed {
 		m := p.Marks[timeline.Matched]
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(m.Proof, "node {}: {}", say.ID(p.Node), say.Part(m.Why))...)
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(m.Proof, "node {}: {}", say.ID(c, p.Node), say.Part(m.Why))...)
 		return out
 	}
 
 	m := p.Marks[p.Stop]
 	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(p.Down, p.DownWhy)...)
 	if p.Head.OK() && !p.Leader {
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Head, "the leader's append to node {}", say.ID(p.Node))...)
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Head, "the leader's append to node {}", say.ID(c, p.Node))...)
 	}
 	for g := timeline.Received; g < p.Stop; g++ {
 		if pr := p.Marks[g].Proof; pr.OK() {
@@ -287,13 +287,13 @@ func (c *stalledEntry) describePlace(p *timeline.Place) model.Place {
 
 // quoteRow quotes the leader's record of one follower, if it has logged that.
 func (c *stalledEntry) quoteRow(p *timeline.Place) []model.Quote {
-	return c.in.quote(p.Row, "the leader's {} for node {}", say.Part(c.in.word("Progress", "match index")), say.ID(p.Node))
+	return c.in.quote(p.Row, "the leader's {} for node {}", say.Part(c.in.word("Progress", "match index")), say.ID(c, p.Node))
 }
 
 // describeGate returns a sentence on how the voters in because fail at gate g.
-func describeGate(g timeline.Gate, because []*timeline.Place) string {
+func describeGate(namer model.Namer, g timeline.Gate, because []*timeline.Place) string {
 	at := where.NodesOf(because)
-	who := say.Nodes(at)
+	who := say.Nodes(namer, at)
 	switch g {
 	case timeline.Sent:
 		return say.Format("the leader sends {} no append that carries it", who)
@@ -336,7 +336,7 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 		return "the entry reached a later stage"
 	}
 
-	return say.Format(passedGates[g], say.Nodes(who))
+	return say.Format(passedGates[g], say.Nodes(c, who))
 }
 
 // passedGates says what some followers show that pass the first gate of a hypothesis.

@@ -42,12 +42,12 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 	name := causes.LeaderStalled
 	what := say.Phrase("sends nothing")
 	detail := say.Format("node {}'s Raft loop is stalled: its log continues with {} and {}, but no {} or outgoing message",
-		say.ID(leader), say.CountOf(f.Waiting, "proposal"), say.CountOf(f.Received, "incoming message"),
+		say.ID(in, leader), say.CountOf(f.Waiting, "proposal"), say.CountOf(f.Received, "incoming message"),
 		say.Part(in.word("Ready, state", "state")))
 	if f.States > 1 {
 		name, what = causes.ReadyNotDrained, "processes no Ready"
 		detail = say.Format("node {} logs {} times that a Ready is available, but none is consumed and no message is sent",
-			say.ID(leader), say.Count(f.States))
+			say.ID(in, leader), say.Count(f.States))
 	}
 
 	evidence := check.AddQuotes(in.quote(f.Last, "the loop's last activity"), in.quote(f.First, "the first proposal after that")...)
@@ -55,9 +55,9 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 
 	// The later proposals have no count here, since a node whose loop is frozen can step down without a line.
 	says := say.Format("leader {} of term {} receives a proposal, and its Raft loop {} after that",
-		say.ID(leader), sayTenure(f.Tenure), say.Words(what))
+		say.ID(in, leader), sayTenure(f.Tenure), say.Words(what))
 	r := in.newSpan(check.Down, f.First, f.Tenure.Term, says, cause{name, []model.NodeID{leader}, detail, evidence})
-	r.Leader = new(leader.String())
+	r.Leader = new(in.NodeName(leader))
 	if f.Next.OK() {
 		r.State, r.To = check.Delayed, momentAt(f.Next)
 	} else {
@@ -69,7 +69,8 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 		commit, _ := l.CommitAt(f.Tenure.End)
 		r.To = momentAt(in.timeline.CommitUnderLaterLeader(&timeline.Stall{Tenure: f.Tenure, Index: commit + 1, Last: commit}))
 	}
-	return in.restOn(in.confirm(r, catalogue.NoBroadcast), proof, say.Format("a message from leader {} after its proposals", say.ID(leader)))
+	return in.restOn(in.confirm(r, catalogue.NoBroadcast), proof,
+		say.Format("a message from leader {} after its proposals", say.ID(in, leader)))
 }
 
 func showsLoop(l *timeline.Lane) bool { return l.Shows(model.Ready)+l.Shows(model.State) > 0 }
@@ -107,18 +108,18 @@ func (in *input) findDroppedProposals() (spans []*span) {
 
 func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 	ten, proposals, commit := u.Tenure, sayProposals(u.Proposals), sayIndex(u.First, u.Commit)
-	summary := say.Format("leader {} accepts {}, but its log does not grow beyond entry {}", say.ID(ten.Leader), proposals, commit)
+	summary := say.Format("leader {} accepts {}, but its log does not grow beyond entry {}", say.ID(in, ten.Leader), proposals, commit)
 	if u.Next.OK() {
 		summary = say.Format("leader {} accepted {} while commit was stuck at {}, and most of them never became entries",
-			say.ID(ten.Leader), proposals, commit)
+			say.ID(in, ten.Leader), proposals, commit)
 	}
 
 	r := in.newSpan(check.Lost, u.First, ten.Term, summary)
-	r.Leader = new(ten.Leader.String())
+	r.Leader = new(in.NodeName(ten.Leader))
 	if !u.Next.OK() {
 		r.LeaderTerms = []model.Term{ten.Term}
 	}
-	r.Remedy = say.Format("On node {}, check that each proposal is passed to {}.", say.ID(ten.Leader),
+	r.Remedy = say.Format("On node {}, check that each proposal is passed to {}.", say.ID(in, ten.Leader),
 		say.Part(in.word("{Propose} or {Step}, and log the error that they return", "Raft, and log its error")))
 
 	// It ends with the next append, or else with the leadership.

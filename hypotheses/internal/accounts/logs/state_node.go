@@ -27,7 +27,7 @@ func (in *input) findShrunkLeaderLog(l *timeline.Lane) (found []*violation) {
 		from, to := sayIndex(earlier, model.Index(f.From)), sayIndex(at, model.Index(f.To))
 		lines := check.AddQuotes(in.quote(earlier, "last is {}", from), in.quote(at, "last is {}", to)...)
 		summary := say.Format("the last index of leader {} decreased from {} to {} within term {}",
-			say.ID(l.Node), from, to, sayTerm(at, role.Term))
+			say.ID(in, l.Node), from, to, sayTerm(at, role.Term))
 		found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, []model.NodeID{l.Node}, at, role.Term, lines, summary))
 	}
 	return found
@@ -39,16 +39,16 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (found []*violation) {
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.timeline.BelowMatch(ten); ok {
 			m := match.Event()
-			peer, value := say.ID(m.Peer), sayIndex(match, m.Match)
+			peer, value := say.ID(in, m.Peer), sayIndex(match, m.Match)
 			if m.Kind == model.Received {
-				peer, value = say.ID(m.From), sayIndex(match, m.Index)
+				peer, value = say.ID(in, m.From), sayIndex(match, m.Index)
 			}
 
 			last := sayIndex(row, row.Event().Last)
 			lines := check.AddQuotes(in.quote(match, "node {} has entries up to {}", peer, value),
 				in.quote(row, "the leader's log ends at {}", last)...)
 			summary := say.Format("node {} acknowledged entry {}, but the log of leader {} ends at {} in term {}",
-				peer, value, say.ID(l.Node), last, sayTenure(ten))
+				peer, value, say.ID(in, l.Node), last, sayTenure(ten))
 			found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, who, row, ten.Term, lines, summary))
 		}
 	}
@@ -70,8 +70,8 @@ func (in *input) findStrayMessages(l *timeline.Lane) (found []*violation) {
 			found = in.addViolation(found, in.newDuplicateID(p))
 		case c.To != l.Node && c.To != 0 && c.From != 0: // a line that names only its peer may have been read in the wrong direction
 			found = in.addViolation(found, in.newViolation(causes.WrongPeerAddress, false, []model.NodeID{l.Node}, p, 0,
-				in.quote(p, "from node {} to node {}, received by node {}", say.ID(c.From), say.ID(c.To), say.ID(l.Node)),
-				say.Format("node {} receives messages that node {} sends to node {}", say.ID(l.Node), say.ID(c.From), say.ID(c.To))))
+				in.quote(p, "from node {} to node {}, received by node {}", say.ID(in, c.From), say.ID(in, c.To), say.ID(in, l.Node)),
+				say.Format("node {} receives messages that node {} sends to node {}", say.ID(in, l.Node), say.ID(in, c.From), say.ID(in, c.To))))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
 				continue // async storage writes send responses to the node itself, and some programs broadcast to themselves
@@ -86,7 +86,7 @@ func (in *input) findStrayMessages(l *timeline.Lane) (found []*violation) {
 func (in *input) newDuplicateID(p timeline.Proof) *violation {
 	n := p.Lane.Node
 	return in.newViolation(causes.DuplicateID, false, []model.NodeID{n}, p, 0, in.quote(p, "from its own ID"),
-		say.Format("node {} receives {} from its own ID", say.ID(n), in.sayType(p.Event().Type)))
+		say.Format("node {} receives {} from its own ID", say.ID(in, n), in.sayType(p.Event().Type)))
 }
 
 // isLoopedBack reports whether the messages that l receives on c are the ones that the same process has just sent: its
@@ -126,7 +126,7 @@ func (in *input) findReportedViolations(l *timeline.Lane) (found []*violation) {
 			nodes = append(nodes, e.Peer)
 		}
 
-		who := say.Nodes(nodes)
+		who := say.Nodes(in, nodes)
 		if e.Has(model.InferredNode) {
 			nodes, who = nil, say.Value{}
 		}

@@ -30,7 +30,7 @@ func (in *input) findNextZero(l *timeline.Lane) (found []*violation) {
 		}
 
 		ev := in.quote(p, "next is {}", sayIndex(p, e.Next))
-		summary := say.Format("leader {} sets the next index of node {} to {}", say.ID(l.Node), say.ID(e.Peer), sayIndex(p, e.Next))
+		summary := say.Format("leader {} sets the next index of node {} to {}", say.ID(in, l.Node), say.ID(in, e.Peer), sayIndex(p, e.Next))
 		if answer, ok := in.findStaleResponse(l, p); ok {
 			ev = check.AddQuotes(in.quote(answer, "a response from term {}", sayTerm(answer, answer.Event().Term)), ev...)
 			summary += ", after a response from an earlier term"
@@ -94,7 +94,7 @@ func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 			check.AddQuotes(in.quote(answer, "a response from term {}", sayTerm(answer, answer.Event().Term)),
 				in.quote(p, "match is {}", sayIndex(p, e.Match))...),
 			say.Format("leader {} of term {} updates the match index of node {} from a response of term {}",
-				say.ID(l.Node), sayTerm(p, role.Term), say.ID(e.Peer), sayTerm(answer, answer.Event().Term))))
+				say.ID(in, l.Node), sayTerm(p, role.Term), say.ID(in, e.Peer), sayTerm(answer, answer.Event().Term))))
 		return found
 	}
 	return found
@@ -128,7 +128,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 			e := at.Event()
 			found = in.addViolation(found, in.newViolation(causes.ProgressBroken, false, []model.NodeID{l.Node}, at, ten.Term, ev,
 				say.Format("leader {}'s Progress for {} has next at or below match (next {}, match {})",
-					say.ID(l.Node), say.Nodes(of), sayIndex(at, e.Next), sayIndex(at, e.Match))))
+					say.ID(in, l.Node), say.Nodes(in, of), sayIndex(at, e.Next), sayIndex(at, e.Match))))
 		}
 	}
 	return found
@@ -151,7 +151,7 @@ func (in *input) findOwnMatchBehind(l *timeline.Lane) (found []*violation) {
 				check.AddQuotes(in.quote(from, "its own match index is {}", sayIndex(from, match)),
 					in.quote(to, "it has persisted up to {}", sayIndex(to, stored))...),
 				say.Format("leader {} has persisted entry {}, but its own match index stays at {}",
-					say.ID(l.Node), sayIndex(to, stored), sayIndex(from, match))))
+					say.ID(in, l.Node), sayIndex(to, stored), sayIndex(from, match))))
 		}
 	}
 	return found

@@ -35,7 +35,7 @@ func (in *input) findUnservedClients() []*span {
 	l := first.Lane
 	role, _ := l.RoleAt(last.I + 1)
 	summary := say.Format("client requests to {} are rejected or time out ({}); these logs do not show why",
-		say.Node(l.Node), say.Times(n))
+		say.Node(in, l.Node), say.Times(n))
 	ask := "log each node's role, term and leader whenever they change (fields role, term and lead), and the commit index"
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
 	if l.Shows(model.State) > 0 {
@@ -44,7 +44,7 @@ func (in *input) findUnservedClients() []*span {
 
 	if isCampaigning(role) && !hearsLeader(l, int(role.At), last.I) {
 		summary = say.Format("{} campaigns without finding a leader, and client requests to it are rejected or time out ({})",
-			say.Node(l.Node), say.Times(n))
+			say.Node(in, l.Node), say.Times(n))
 		ask = "add the logs of all nodes, including vote requests and responses"
 		open = []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}

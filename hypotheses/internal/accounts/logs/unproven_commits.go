@@ -77,7 +77,7 @@ func (in *input) findEarlyStall() []*span {
 	r.Says = say.Format("{} is uncommitted when the log ends, too briefly to count as stuck", c.sayEntry())
 	ask := "add more of the log, or pass --complete if nothing follows its end"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask += "; add " + describeLogOf(missing)
+		ask += "; add " + describeLogOf(in, missing)
 	}
 
 	r.Ask(ask)
@@ -212,7 +212,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}
 
-	r := in.newSpan(check.Down, at, role.Term, say.Format("{} shows {}, but {}", say.Node(l.Node), say.Part(what), say.Part(lack)))
+	r := in.newSpan(check.Down, at, role.Term, say.Format("{} shows {}, but {}", say.Node(in, l.Node), say.Part(what), say.Part(lack)))
 	r.setLeader(role.Lead)
 	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
@@ -221,7 +221,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 		ask = "log \"committed\" with the commit index wherever that changes (see raftdiag explain logging)"
 	}
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask = "add " + describeLogOf(missing)
+		ask = "add " + describeLogOf(in, missing)
 	}
 
 	r.Ask(ask)

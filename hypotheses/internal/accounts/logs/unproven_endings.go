@@ -100,7 +100,7 @@ func (in *input) findRisingTerms() []*span {
 		const missing = "each change of role, and each vote request with its response"
 		r := in.newSpan(check.Open, l.End(), l.Term(),
 			say.Format("node {} has reached term {}, and the last term with a known leader is {}",
-				say.ID(l.Node), sayTerm(l.End(), l.Term()), sayTerm(in.findClaim(last), last)))
+				say.ID(in, l.Node), sayTerm(l.End(), l.Term()), sayTerm(in.findClaim(last), last)))
 		r.SuspectAny([]*catalogue.Hypothesis{catalogue.NoLeader}, in.quote(l.End(), "in term {}", sayTerm(l.End(), l.Term())), "log "+missing)
 		return one(r)
 	}

@@ -63,7 +63,7 @@ func (in *input) findOscillatingNext(rows []timeline.Proof) []*span {
 		peer, low := first.Event().Peer, sayIndex(first, newest)
 		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{causes.Rejected, []model.NodeID{peer},
 			say.Format("the next index of node {} oscillates: it rises and falls back to {} ({}), and its match index does not advance",
-				say.ID(peer), low, say.Times(len(list))),
+				say.ID(in, peer), low, say.Times(len(list))),
 			check.AddQuotes(in.quote(first, "next falls to {}", low), in.quote(list[len(list)-1], "next falls to {} again", low)...)},
 			"log the term, index and result of each append and response to show what resets the next index"))
 	}
@@ -93,9 +93,9 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term model.Term) []
 	match := sayIndex(rows[i], rows[i].Event().Match)
 	found := cause{causes.LogLost, []model.NodeID{peer},
 		say.Format("node {} reports that its log ends at {}, below its match index {}, unless that response is stale",
-			say.ID(peer), sayIndex(last, e.Hint), match),
+			say.ID(in, peer), sayIndex(last, e.Hint), match),
 		check.AddQuotes(in.quote(rows[i], "match is {}", match), in.quote(last, "entry {} is rejected", sayIndex(last, e.Index))...)}
-	ask := say.Format("log the accepted appends of node {}, and its last index after each", say.ID(peer))
+	ask := say.Format("log the accepted appends of node {}, and its last index after each", say.ID(in, peer))
 	return one(in.newSuspicion(catalogue.NoQuorum, last, found, ask))
 }
 
@@ -129,12 +129,12 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*span {
 
 	isRepeat := list[at-1].Event().Index == list[at].Event().Index
 	before, now := sayIndex(list[at-1], list[at-1].Event().Index), sayIndex(list[at], list[at].Event().Index)
-	summary := say.Format("node {} applies entry {} after entry {}", say.ID(l.Node), now, before)
+	summary := say.Format("node {} applies entry {} after entry {}", say.ID(in, l.Node), now, before)
 	if isRepeat {
 		if single < 3*odd {
 			return nil // the lines are samples of the applied index
 		}
-		summary = say.Format("node {} applies entry {} twice", say.ID(l.Node), now)
+		summary = say.Format("node {} applies entry {} twice", say.ID(in, l.Node), now)
 	}
 
 	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{causes.AppliedOutOfOrder, []model.NodeID{l.Node}, summary,
@@ -151,7 +151,7 @@ func (in *input) findCommitBeyondLog(l *timeline.Lane) []*span {
 		}
 
 		commit, last := sayIndex(p, e.Commit), sayIndex(p, e.Last)
-		summary := say.Format("node {} reports commit index {}, above its last index {}", say.ID(l.Node), commit, last)
+		summary := say.Format("node {} reports commit index {}, above its last index {}", say.ID(in, l.Node), commit, last)
 		found := cause{causes.LogLost, []model.NodeID{l.Node}, summary, in.quote(p, "commit {}, last index {}", commit, last)}
 		r := in.newSuspicion(catalogue.NoQuorum, p, found, "log the node's accepted appends, and its last index at each start")
 		r.Causes[0].Suggested = true

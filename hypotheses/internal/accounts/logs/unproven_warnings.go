@@ -39,7 +39,7 @@ func (in *input) findRepeatedWarnings() []*span {
 			if !at.OK() {
 				at = list[0]
 			}
-			what = append(what, say.Format(k.says, say.ID(l.Node), say.Times(len(list))))
+			what = append(what, say.Format(k.says, say.ID(in, l.Node), say.Times(len(list))))
 		}
 	}
 

@@ -20,7 +20,7 @@ type violation struct {
 func (in *input) newViolation(name string, unsafe bool, nodes []model.NodeID, at timeline.Proof, term model.Term,
 	evidence []model.Quote, summary string) *violation {
 	doc, _ := catalogue.Lookup(name)
-	return &violation{At: at, Term: term, Violation: model.Violation{Name: name, Nodes: formatIDs(nodes), Unsafe: unsafe,
+	return &violation{At: at, Term: term, Violation: model.Violation{Name: name, Nodes: formatIDs(in, nodes), Unsafe: unsafe,
 		Summary: summary, Evidence: append([]model.Quote{}, evidence...), Remedy: doc.Remedy}}
 }
 

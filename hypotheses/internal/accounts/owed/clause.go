@@ -24,8 +24,8 @@ func (c clause) followedBy(next clause) clause {
 }
 
 // about returns the clause in words, for some nodes.
-func (c clause) about(nodes []model.NodeID) string {
-	return fill(say.Phrase(rule.Facts{Nodes: formatIDs(nodes)}.Fill(string(c.template))), c.values...)
+func (c clause) about(namer model.Namer, nodes []model.NodeID) string {
+	return fill(say.Phrase(rule.Facts{Nodes: formatIDs(namer, nodes)}.Fill(string(c.template))), c.values...)
 }
 
 // fill returns a template with its values, or the empty string if one is missing.
@@ -48,5 +48,3 @@ func sayWrites(lines []timeline.Proof) say.Value { return countOf(len(lines), "w
 func (j *Judge) timeBetween(from, to timeline.Proof) say.Value {
 	return say.Elapsed(from, to, j.align(to)-j.align(from))
 }
-
-func nameOf(n model.NodeID) string { return fill("{}", say.ID(n)) }

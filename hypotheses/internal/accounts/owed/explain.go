@@ -124,7 +124,7 @@ func (j *Judge) ListRefuted(e *model.Episode) (names []string) {
 		for _, q := range cause.Evidence {
 			l := s.All.Find(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
 			f.Lines = append(f.Lines, rules.Mark{Line: l})
-			if l != nil && slices.Contains(cause.Nodes, nameOf(l.Node)) {
+			if l != nil && slices.Contains(cause.Nodes, j.NodeName(l.Node)) {
 				f.Site, f.Nodes = l, []model.NodeID{l.Node}
 			}
 		}
@@ -238,7 +238,7 @@ func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom 
 	for _, n := range j.voters {
 		isLeader := s.Reign != nil && n == s.Reign.Leader
 		isOfAll := len(involved) == 0 || s.IsDown && (len(e.Followers) == 0 || !s.HasLeader())
-		if isOfAll || !isLeader && slices.Contains(involved, nameOf(n)) {
+		if isOfAll || !isLeader && slices.Contains(involved, j.NodeName(n)) {
 			s.Followers = append(s.Followers, n)
 		}
 	}
@@ -287,7 +287,7 @@ const mostProof = 4
 
 // report puts a finding into words. says is its summary as a clause.
 func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) (d *model.Deviation, says string) {
-	names, values := formatIDs(f.Nodes), f.Values.Render()
+	names, values := formatIDs(j, f.Nodes), f.Values.Render()
 	values["Leader"] = nameLeaders("Leader", names)
 
 	// A count of lines is that of the kept ones. One with a total is of voters.

@@ -90,7 +90,7 @@ func (f *failedTest) Concerns(e *model.Episode, nodes []model.NodeID, canBeStage
 	isCrash := e.Overdue != nil && causes.Has(cause, causes.NodeIsDown)
 	isOwnError := cause != "" && e.Causes[0].Kind == model.StatedCause && !causes.Has(cause, causes.IsInjectable)
 	isOfElections := generic.Deref(e.FailurePoint) == causes.NoLeader
-	isOfReign := f.reign != nil && generic.Deref(e.Leader) == nameOf(f.reign.Leader) && int64(generic.Deref(e.Term)) == f.reign.Term
+	isOfReign := f.reign != nil && generic.Deref(e.Leader) == f.NodeName(f.reign.Leader) && int64(generic.Deref(e.Term)) == f.reign.Term
 
 	switch {
 	case !e.IsOngoing():

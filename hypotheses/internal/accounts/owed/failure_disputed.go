@@ -32,7 +32,7 @@ func (f *failedTest) findDispute(log *recent.Log) *overdue {
 			}
 
 			own := log.Of(lane.Node).Where(func(l *recent.Line) bool { return l.Proof.I < report.I })
-			if d := disputeOrder(own, int64(e.Index)); d != nil {
+			if d := disputeOrder(f, own, int64(e.Index)); d != nil {
 				f.disputed = report
 				d.lines = append(d.lines, mark{report, "the test's check"})
 				return d
@@ -43,7 +43,7 @@ func (f *failedTest) findDispute(log *recent.Log) *overdue {
 }
 
 // disputeOrder takes a node's lines before the report that it has applied an index out of order.
-func disputeOrder(own recent.Lines, index int64) *overdue {
+func disputeOrder(namer model.Namer, own recent.Lines, index int64) *overdue {
 	applied := own.Of(model.Applied).Where(func(l *recent.Line) bool { return l.Index == index }).Last()
 	if applied == nil {
 		return nil
@@ -61,13 +61,13 @@ func disputeOrder(own recent.Lines, index int64) *overdue {
 	case previous != nil && previous.Index == index-1 && start != nil && timeOf(applied.Proof) < timeOf(start.Proof):
 		return &overdue{owed: model.OwedMember, outcome: model.WriteNotShown,
 			says: newClause("node {} applied entry {} in order, before its restart; the test has checked it after the restart",
-				say.ID(n), entry),
+				say.ID(namer, n), entry),
 			step:  "check that the test ignores what a stopped instance has handed over, and that a node hands over nothing once it is stopped",
 			lines: []mark{{applied.Proof, "its time precedes the start"}, {start.Proof, ""}}}
 	case snapshot != nil && snapshot.Index == index-1:
 		return &overdue{owed: model.OwedMember, nodes: []model.NodeID{n},
 			says: newClause("node {} applied entry {} right after its snapshot at {}, but its service lacks that snapshot",
-				say.ID(n), entry, say.Index(snapshot.Proof, snapshot.Index)),
+				say.ID(namer, n), entry, say.Index(snapshot.Proof, snapshot.Index)),
 			step:  "check that a snapshot's data is saved with its index, is sent with that index, and is restored to the service at a restart",
 			lines: []mark{{applied.Proof, "the entry after the snapshot"}, {snapshot.Proof, ""}}}
 	}

@@ -18,7 +18,7 @@ import (
 func (f *failedTest) findDeposedLeader() *overdue {
 	if ask, r := rules.FindUnprovoked(f.log, f.begin); ask != nil && f.mayBeHarmedBy(ask, r) {
 		return &overdue{owed: model.OwedSteadyLeader, lines: []mark{{ask.Proof, "it deposes the leader"}},
-			says: newClause("node {} deposed leader {} without need", say.ID(ask.Node), say.ID(r.Leader))}
+			says: newClause("node {} deposed leader {} without need", say.ID(f, ask.Node), say.ID(f, r.Leader))}
 	}
 
 	// The first leader of the period replaces none.

@@ -45,7 +45,7 @@ func (f *failedTest) findMissingLeader() *overdue {
 }
 
 func (f *failedTest) sayConnected() say.Value {
-	return say.Nodes(slices.SortedFunc(slices.Values(f.connected), compareNodes))
+	return say.Named(formatIDs(f, f.connected))
 }
 
 // timeToEnd returns the time from a line to the failure.
@@ -95,9 +95,9 @@ func (f *failedTest) findUncommitted(r *recent.Reign) *overdue {
 
 	index, wait := say.Index(entry.Proof, entry.Index), say.Elapsed(entry.Proof, r.Lines.Last().Proof, end-max(f.begin, entry.At))
 	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
-		says: newClause("leader {} reaches a majority, and has not committed entry {} in {}", say.ID(r.Leader), index, wait)}
+		says: newClause("leader {} reaches a majority, and has not committed entry {} in {}", say.ID(f, r.Leader), index, wait)}
 	proof := f.proveAfter(entry.Proof, entry.Proof.Lane, 1, model.Committed, model.Applied, model.Received)
-	return d.restOn(proof, newClause("that leader {} commits entry {}", say.ID(r.Leader), index))
+	return d.restOn(proof, newClause("that leader {} commits entry {}", say.ID(f, r.Leader), index))
 }
 
 // findLaggards finds the connected nodes that stay behind a committed write in the same way.
@@ -129,7 +129,7 @@ func (f *failedTest) findLag(n model.NodeID, write int64) *overdue {
 	heldBefore, _ := recent.Held(own.Since(f.reign.Start()).Until(due))
 	if len(rejected.Since(due)) >= repeated && rejected[0].At < due && held == heldBefore {
 		return &overdue{owed: model.OwedMember,
-			says:  newClause("{node} {keeps|keep} rejecting the appends of leader {}", say.ID(f.reign.Leader)),
+			says:  newClause("{node} {keeps|keep} rejecting the appends of leader {}", say.ID(f, f.reign.Leader)),
 			lines: []mark{{rejected[0].Reply.Proof, "the first rejection"}, {rejected.Last().Reply.Proof, "the last"}}}
 	}
 

@@ -86,7 +86,7 @@ func (j *Judge) addUnseenSuccesses(x *model.Explanation) {
 			continue
 		}
 
-		x.History = fill("Node {} logged {} proposals as done in that time.", say.ID(lane.Node), say.Count(len(done)))
+		x.History = fill("Node {} logged {} proposals as done in that time.", say.ID(j, lane.Node), say.Count(len(done)))
 		x.HistoryLines = j.quote([]mark{{done[len(done)-1], "no client saw a success"}})
 		x.NextStep = "Follow a write from the quoted statement to its client, and find where the reply waits or is lost."
 		return
@@ -100,7 +100,7 @@ func (j *Judge) addRemovals(x *model.Explanation) {
 		return
 	}
 
-	x.History = fill("The cluster has removed {} from its members.", say.Nodes(removed))
+	x.History = fill("The cluster has removed {} from its members.", say.Nodes(j, removed))
 	x.HistoryLines = j.quote([]mark{{j.config.At, "the final voters"}})
 	x.NextStep = "Find the code that removes a member, such as after failed calls. A node that returns must stay one, or be added again."
 }
@@ -182,7 +182,7 @@ func (j *Judge) addHistory(x *model.Explanation, lane *timeline.Lane, from, to i
 		return
 	}
 
-	node, events := say.ID(lane.Node), say.Words(say.Phrase(phrase.List(clauses)))
+	node, events := say.ID(j, lane.Node), say.Words(say.Phrase(phrase.List(clauses)))
 	sentence := fill("Node {} {}.", node, events)
 	if since != "" {
 		sentence = fill("History of node {} {}: it {}.", node, say.Words(say.Phrase(since)), events)

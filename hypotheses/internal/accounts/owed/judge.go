@@ -49,6 +49,9 @@ type Judge struct {
 	recent   *recent.Log                      // see newSymptom
 }
 
+// NodeName implements [model.Namer].
+func (j *Judge) NodeName(id model.NodeID) string { return j.t.NodeName(id) }
+
 const (
 	// leastGrace is the least time after which anything is overdue. It is well above the usual election timeouts.
 	leastGrace = 2 * time.Second

@@ -18,7 +18,7 @@ func (j *Judge) Members(table model.Members) (accounts []model.MemberAccount, sp
 	var owed []*overdue
 	for i, n := range j.t.Nodes {
 		standing, d := j.findStanding(n, table[i].Status)
-		accounts = append(accounts, model.MemberAccount{Name: nameOf(n), Standing: standing})
+		accounts = append(accounts, model.MemberAccount{Name: j.NodeName(n), Standing: standing})
 		if standing == model.StandingCrashed {
 			accounts[i].Crash = d.lines[0].Event().Text
 		}
@@ -68,7 +68,7 @@ func (j *Judge) findStanding(n model.NodeID, status model.MemberStatus) (model.M
 		return model.StandingStopped, nil
 	case ten != nil && !isListed && j.waitsToJoin(l, ten):
 		return model.StandingOutside, &overdue{owed: model.OwedMember, cause: causes.NotAVoter,
-			says:  newClause("{node} {runs|run} outside the configuration of leader {}", say.ID(ten.Leader)),
+			says:  newClause("{node} {runs|run} outside the configuration of leader {}", say.ID(j, ten.Leader)),
 			lines: []mark{{l.Proof(startOf(l)), "no leader's message follows this start"}, {j.config.At, "the leader's voters"}},
 			step:  "check that each node is added to the cluster, that the error of that call is handled, and that the change is applied"}
 	case ten != nil && isListed:
@@ -140,7 +140,7 @@ func (j *Judge) findSilence(n model.NodeID, ten *timeline.Tenure, status model.M
 		return nil
 	}
 
-	leader := say.ID(ten.Leader)
+	leader := say.ID(j, ten.Leader)
 	d := &overdue{owed: model.OwedMember, says: newClause("leader {} no longer hears from {node}", leader),
 		lines: []mark{{heard, "the last message from it"}},
 		step:  "check that the node runs and is not paused or blocked, then that the leader still sends to it and reconnects"}

@@ -121,7 +121,7 @@ func stopsWrites(s *rules.Symptom, n model.NodeID) bool {
 
 // advise returns the next step for an error on the failing path.
 func (e *ownError) advise(s *rules.Symptom) string {
-	node := say.ID(e.node)
+	node := say.ID(s, e.node)
 	if s.IsOnLibrary {
 		return fill("Find where the quoted error arises on node {}. If the library logs it, look at what your code returns to it.", node)
 	}

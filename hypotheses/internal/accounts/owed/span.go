@@ -38,16 +38,16 @@ type Span struct {
 
 // describe returns the open span of something that is owed.
 func (j *Judge) describe(d *overdue) Span {
-	start, says := d.lines[0], d.says.about(d.nodes)
+	start, says := d.lines[0], d.says.about(j, d.nodes)
 	r := &check.Result{State: check.Impaired, Says: says, Absence: d.absence, Remedy: cmp.Or(d.step, steps[d.owed]),
 		From: check.Moment{Time: phrase.Stamp(start.Lane.StampNear(start.I)), Line: locate(start.Proof)}}
 	if ten := j.lastTenure(); ten != nil && d.point != catalogue.NoLeader {
-		r.Leader, r.Term = new(nameOf(ten.Leader)), new(uint64(ten.Term))
+		r.Leader, r.Term = new(j.NodeName(ten.Leader)), new(uint64(ten.Term))
 	}
 
 	proof := j.quote(d.lines)
 	if d.cause != "" {
-		r.Causes = []model.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: says, Evidence: proof,
+		r.Causes = []model.Cause{{Name: d.cause, Nodes: formatIDs(j, d.nodes), Summary: says, Evidence: proof,
 			Remedy: cmp.Or(d.step, causes.Get(d.cause).Remedy), Kind: model.StatedCause}}
 	}
 
@@ -76,7 +76,7 @@ func (j *Judge) describe(d *overdue) Span {
 		}
 	}
 
-	r.Overdue = &model.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
+	r.Overdue = &model.Overdue{What: d.owed, Nodes: formatIDs(j, d.nodes), Evidence: proof}
 	return Span{Result: *r, At: start.Proof, Nodes: d.nodes, Outcome: d.outcome, IsAftermath: d.isPast}
 }
 
@@ -101,17 +101,12 @@ func (j *Judge) quote(lines []mark) []model.Quote {
 	return quotes
 }
 
-// formatIDs returns the names of some nodes, in their order.
-func formatIDs(nodes []model.NodeID) []string {
+// formatIDs returns the names of some nodes, in their order. Numbers are ordered by their values.
+func formatIDs(namer model.Namer, nodes []model.NodeID) []string {
 	names := make([]string, len(nodes))
-	for i, n := range slices.SortedFunc(slices.Values(nodes), compareNodes) {
-		names[i] = nameOf(n)
+	for i, n := range nodes {
+		names[i] = namer.NodeName(n)
 	}
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return names
-}
-
-// compareNodes orders nodes by their names, and numbers by their values.
-func compareNodes(m, n model.NodeID) int {
-	a, b := nameOf(m), nameOf(n)
-	return cmp.Or(len(a)-len(b), cmp.Compare(a, b))
 }

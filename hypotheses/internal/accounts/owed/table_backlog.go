@@ -45,7 +45,7 @@ func (j *Judge) findTrailingCommit() *overdue {
 	}
 
 	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader}, lines: lines,
-		says: newClause("leader {} commits each entry only when the next write arrives", say.ID(ten.Leader))}
+		says: newClause("leader {} commits each entry only when the next write arrives", say.ID(j, ten.Leader))}
 }
 
 // isAcceptedEarly reports whether a majority's accepts of an entry reach the leader after position from, and at least some rounds before
@@ -81,14 +81,14 @@ func (j *Judge) findGrowingBacklog() *overdue {
 
 	// A burst is over within a few graces. Rarer commits show only over the whole wait of the oldest entry.
 	wait := timeOf(ten.Lane.Proof(ten.End-1)) - timeOf(oldest)
-	return cmp.Or(sampleBacklog(ten, oldest, j.grace), sampleBacklog(ten, oldest, max(leastGrace, wait/(samples-1))))
+	return cmp.Or(sampleBacklog(j, ten, oldest, j.grace), sampleBacklog(j, ten, oldest, max(leastGrace, wait/(samples-1))))
 }
 
 // samples is how often a backlog is measured.
 const samples = 5
 
 // sampleBacklog finds a backlog that grows from each of the last samples to the next, and doubles, while entries commit.
-func sampleBacklog(ten *timeline.Tenure, oldest timeline.Proof, interval time.Duration) *overdue {
+func sampleBacklog(namer model.Namer, ten *timeline.Tenure, oldest timeline.Proof, interval time.Duration) *overdue {
 	l := ten.Lane
 	var backlogs, commits []model.Index
 	var first int
@@ -112,6 +112,6 @@ func sampleBacklog(ten *timeline.Tenure, oldest timeline.Proof, interval time.Du
 	}
 	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader},
 		says: newClause("leader {} commits more slowly than writes arrive: its backlog has grown from {} to {} entries",
-			say.ID(ten.Leader), say.Count(int(backlogs[samples-1])), say.Count(int(backlogs[0]))),
+			say.ID(namer, ten.Leader), say.Count(int(backlogs[samples-1])), say.Count(int(backlogs[0]))),
 		lines: []mark{{l.Proof(first), "the backlog grows from here on"}, {oldest, "the oldest entry that still waits"}}}
 }

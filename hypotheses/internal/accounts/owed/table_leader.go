@@ -176,11 +176,11 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 	}
 
 	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader, nodes: []model.NodeID{ten.Leader},
-		says:  newClause("leader {} has stopped sending, and no other node has been elected", say.ID(ten.Leader)),
+		says:  newClause("leader {} has stopped sending, and no other node has been elected", say.ID(j, ten.Leader)),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 	beats := int(silence / l.HeartbeatInterval())
 	proof := j.proveAfter(last, l, beats, model.Sent)
-	return d.restOn(proof, newClause("a message from leader {} since the quoted line", say.ID(ten.Leader)))
+	return d.restOn(proof, newClause("a message from leader {} since the quoted line", say.ID(j, ten.Leader)))
 }
 
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.

@@ -33,7 +33,7 @@ func (j *Judge) findErrorsAfterEnd() *overdue {
 
 	return &overdue{outcome: model.WriteNotShown, owed: model.OwedLeader, lines: []mark{{last, "its last statement"}},
 		step: "read the errors after the quoted line, and check that the other nodes run",
-		says: newClause("leader {} logs errors and no Raft message for the last {}", say.ID(ten.Leader), j.timeAfter(last))}
+		says: newClause("leader {} logs errors and no Raft message for the last {}", say.ID(j, ten.Leader), j.timeAfter(last))}
 }
 
 // timeAfter returns the time from a line to the last one of its file, which may be no event.
@@ -93,7 +93,7 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 			return &overdue{outcome: model.WriteNotShown, owed: model.OwedCommit,
 				lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
 				step:  "log each write where it arrives, and prev_log_index of each AppendEntries",
-				says: newClause("entries keep arriving at node {} for {} after the last commit", say.ID(l.Node),
+				says: newClause("entries keep arriving at node {} for {} after the last commit", say.ID(j, l.Node),
 					j.timeBetween(entries[0], entries[len(entries)-1]))}
 		}
 	}

@@ -134,11 +134,11 @@ func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
 		d.says = newClause("{} {}, and no line shows a leader", count, verb)
 	case ten != nil && j.isBefore(ten.Lane.Proof(ten.Begin), first) && j.isBefore(failed[(len(failed)-1)/2], j.committed):
 		d.owed = model.OwedResult
-		d.says = newClause("{} in a row {}, although leader {} commits entries", count, verb, say.ID(ten.Leader))
+		d.says = newClause("{} in a row {}, although leader {} commits entries", count, verb, say.ID(j, ten.Leader))
 	case ten != nil && !slices.ContainsFunc(failed, isTimeout) && !ten.Lane.Uncommitted(ten.End) && !j.logsAfter(begin, model.Proposed):
 		d.owed, d.point = model.OwedEntry, catalogue.ProposalDropped
 		d.cause = errclass.Of(first.Event().Text).InStorage
-		d.says = newClause("{} in a row failed on {}", count, say.Nodes(d.nodes))
+		d.says = newClause("{} in a row failed on {}", count, say.Nodes(j, d.nodes))
 		if j.proveAfter(begin, ten.Lane, len(failed), model.Proposed, model.Sent, model.Committed).OK() {
 			d.says = d.says.followedBy(newClause(", and none became an entry"))
 		}
@@ -146,7 +146,7 @@ func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
 		d.owed, d.nodes = model.OwedCommit, nil
 		d.says = newClause("{} in a row {}", count, verb)
 		if j.writes.Refused > 0 { // the other nodes may have refused more
-			d.says = d.says.followedBy(newClause(" on {}", say.Nodes(nodesOf(failed))))
+			d.says = d.says.followedBy(newClause(" on {}", say.Nodes(j, nodesOf(failed))))
 		}
 		if j.committed.OK() && j.isBefore(j.committed, first) && j.proveNoCommit(begin, len(failed)).OK() {
 			d.says = d.says.followedBy(newClause(", and the commit index stays at {}", say.Index(j.committed, int64(j.commit))))
@@ -169,7 +169,7 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 		if j.isLasting(led) && j.align(led[len(led)-1])-j.align(active) < j.grace {
 			return &overdue{outcome: model.WriteRefused, owed: model.OwedRedirect, nodes: nodesOf(led),
 				says: newClause("{} refused the last {}, while node {} is the leader",
-					say.Nodes(nodesOf(led)), sayWrites(led), say.ID(ten.Leader)),
+					say.Nodes(j, nodesOf(led)), sayWrites(led), say.ID(j, ten.Leader)),
 				lines: []mark{{led[0], "no write succeeds after this"}, {led[len(led)-1], ""}}}
 		}
 	}
@@ -222,7 +222,7 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 	newest, end := waiting[len(waiting)-1], l.Proof(j.endOf(l)-1)
 	d := &overdue{outcome: outcome, owed: model.OwedResult, nodes: []model.NodeID{ten.Leader},
 		says: newClause("{} had no result for at least {}, although leader {} commits entries",
-			countOf(len(waiting), "write has", "writes have"), say.Elapsed(newest, end, timeOf(end)-timeOf(newest)), say.ID(ten.Leader)),
+			countOf(len(waiting), "write has", "writes have"), say.Elapsed(newest, end, timeOf(end)-timeOf(newest)), say.ID(j, ten.Leader)),
 		lines: []mark{{waiting[0], "no write succeeds after this"}, {j.lastSuccess, "the last success"}}}
 	return d.restOn(j.proveAfter(waiting[0], l, len(waiting), model.Replied), newClause("the result of the last {}", sayWrites(waiting)))
 }
@@ -253,7 +253,7 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 	switch {
 	case hasFailed && (isElectedSince || isCommittedSince):
 		d.says = newClause("leader {} has a quorum, but no write has succeeded since {} in a row failed",
-			say.ID(ten.Leader), say.Count(len(unserved)))
+			say.ID(j, ten.Leader), say.Count(len(unserved)))
 		d.step = "make a write, and analyze the logs again"
 		hasLasted := j.isBefore(last, ten.Lane.Proof(j.placeBeforeEnd(ten.Lane, j.grace))) // this leader may fail as well
 		d.isPast = hasLasted && len(j.listAfter(last, j.demand)) < repeated
@@ -261,7 +261,7 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 		return d
 	default:
 		d.says = newClause("the last {} on {} did not succeed, and these logs do not show whether others do",
-			sayWrites(unserved), say.Nodes(nodesOf(unserved)))
+			sayWrites(unserved), say.Nodes(j, nodesOf(unserved)))
 		d.step = "add the logs of all nodes, up to the same time"
 	}
 	d.outcome, d.owed, d.point = model.WriteNotShown, model.OwedCommit, nil

@@ -24,7 +24,7 @@ func (j *Judge) listPastFailures() (spans []Span) {
 			continue
 		case j.isLasting(failed):
 			d := &overdue{outcome: model.WriteFailed, owed: model.OwedSuccess, nodes: nodesOf(failed),
-				says:  newClause("{} in a row failed on {}", sayWrites(failed), say.Nodes(nodesOf(failed))),
+				says:  newClause("{} in a row failed on {}", sayWrites(failed), say.Nodes(j, nodesOf(failed))),
 				lines: []mark{{failed[0], "the first failure"}, {r.Proof, "the next success"}}}
 			s := j.describe(d)
 			s.To, s.Leader, s.Term = check.Moment{Time: phrase.Stamp(r.Lane.StampNear(r.I)), Line: locate(r.Proof)}, nil, nil

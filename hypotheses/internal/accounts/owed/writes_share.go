@@ -81,14 +81,14 @@ func (j *Judge) findFailingShare() *overdue {
 	share := say.Clause("{} of the last {} writes", say.Count(len(lost)), say.Count(total))
 	d := &overdue{outcome: model.WriteDegraded, owed: model.OwedSuccess, nodes: nodesOf(lost),
 		lines: []mark{{j.findFirstFailure(ten, lost[0]), ""}, {lost[len(lost)-1], ""}},
-		says:  newClause("{} failed, although leader {} commits entries", share, say.ID(ten.Leader))}
+		says:  newClause("{} failed, although leader {} commits entries", share, say.ID(j, ten.Leader))}
 
 	switch unanswered := withOutcome(results, model.WriteOverdue); {
 	case !j.logsFailures() || !j.seesAllVoters():
 		d.outcome, d.step = model.WriteNotShown, `log "proposal failed" for each write that fails, and pass the logs of all nodes`
 		d.says = newClause("no line shows a success for {}", share)
 	case len(unanswered) > 0:
-		d.says = newClause("{} did not succeed, although leader {} commits entries", share, say.ID(ten.Leader))
+		d.says = newClause("{} did not succeed, although leader {} commits entries", share, say.ID(j, ten.Leader))
 		return d.restOn(j.proveAfter(unanswered[0], l, len(unanswered), model.Replied), newClause("a success for {}", share))
 	}
 	return d

@@ -31,7 +31,7 @@ type Silence struct {
 func (in Lanes) Table() model.Members {
 	table := make(model.Members, len(in.Timeline.Nodes))
 	for i, n := range in.Timeline.Nodes {
-		row := model.MemberState{Name: n.String(), Voter: in.Voters.Has(n), LastIndex: in.Nodes[i].Last}
+		row := model.MemberState{Name: in.Timeline.NodeName(n), Voter: in.Voters.Has(n), LastIndex: in.Nodes[i].Last}
 		isOld := slices.Contains(in.Voters.Outgoing, n)
 		if len(in.Voters.Outgoing) > 0 && isOld != slices.Contains(in.Voters.Incoming, n) {
 			row.Joint = map[bool]string{true: "old", false: "new"}[isOld]
@@ -57,7 +57,7 @@ func (in Lanes) Table() model.Members {
 
 // findRole returns the role of a running node, or nil if it is unknown.
 func (in Lanes) findRole(n model.NodeID) *string {
-	if role, ok := in.Roles[n.String()]; ok {
+	if role, ok := in.Roles[in.Timeline.NodeName(n)]; ok {
 		return NameRole(role)
 	}
 	l := in.Timeline.Lane(n)

@@ -260,7 +260,7 @@ func (l *Logs) listUnseenVoters(group string, size int) (rows model.Members) {
 	if f.Has(model.HasConfig) && f.Config != nil {
 		for _, id := range f.Config.Voters {
 			if l.h.FindByID(id) == nil {
-				add(id.String())
+				add(l.h.Options.Names.NodeName(id))
 			}
 		}
 		return rows

@@ -10,6 +10,7 @@ import (
 // Calls is what the calls into a library show about one cluster.
 type Calls struct {
 	Contract model.System
+	Names    model.NodeNames
 	Leads    []Lead // the gravest first, and causes before their effects
 	Progress
 

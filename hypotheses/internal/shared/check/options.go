@@ -13,6 +13,8 @@ type Options struct {
 	// Search returns the texts of the lines from from to to-1 that satisfy has, and may skip routine Raft events. It may be nil.
 	Search func(source string, from, to int64, has func(text string) bool) map[int64]string
 
+	Names model.NodeNames // as in the timelines, for the judges that read none
+
 	IsOneRun bool
 	Patience int                         // rounds; 0 means the default of three
 	Complete bool                        // the end of the input is final

@@ -63,8 +63,8 @@ func (values Values) Calls(template string) (calls []*calltrace.Call) {
 }
 
 // QuoteCall returns a line of the trace as evidence about a node. text may be nil.
-func QuoteCall(c *calltrace.Call, node model.NodeID, text func(model.Position) string) model.Quote {
-	q := model.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: node.String(), Time: c.Time.String()}
+func QuoteCall(namer model.Namer, c *calltrace.Call, node model.NodeID, text func(model.Position) string) model.Quote {
+	q := model.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: namer.NodeName(node), Time: c.Time.String()}
 	if text != nil {
 		q.Text = text(c.Pos)
 	}

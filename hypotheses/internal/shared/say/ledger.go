@@ -50,6 +50,12 @@ func ForNodes(template Phrase, names []string) string {
 	return phrase.Values{Nodes: names}.Fill(string(template))
 }
 
+// ForIDs is [ForNodes] for the nodes of a timeline. Like [Nodes], it always has the word "node".
+func ForIDs(namer model.Namer, template Phrase, ids []model.NodeID) string {
+	names := listNames(namer, ids)
+	return phrase.Values{Nodes: names, Who: phrase.SomeNodeIDs(names)}.Fill(string(template))
+}
+
 // Median returns the usual time between some lines, of which at is one.
 func Median(at timeline.Proof, d time.Duration) Value {
 	return of(at, func(*model.Event) any { return phrase.Duration(d) })

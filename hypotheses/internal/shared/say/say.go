@@ -43,13 +43,25 @@ func fixed(value any) Value { return Value{render: func() any { return value }} 
 func Words(p Phrase) Value { return fixed(string(p)) }
 
 // Node returns "node 2".
-func Node(id model.NodeID) Value { return Nodes([]model.NodeID{id}) }
+func Node(namer model.Namer, id model.NodeID) Value { return Nodes(namer, []model.NodeID{id}) }
 
 // Nodes returns "nodes 2 and 3".
-func Nodes(ids []model.NodeID) Value { return Value{render: func() any { return phrase.NodeIDs(ids) }} }
+func Nodes(namer model.Namer, ids []model.NodeID) Value {
+	return Value{render: func() any { return phrase.NodeIDs(listNames(namer, ids)) }}
+}
+
+func listNames(namer model.Namer, ids []model.NodeID) []string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = namer.NodeName(id)
+	}
+	return names
+}
 
 // ID returns the name of a node alone, as in "leader {id}".
-func ID(id model.NodeID) Value { return fixed(id) }
+func ID(namer model.Namer, id model.NodeID) Value {
+	return Value{render: func() any { return namer.NodeName(id) }}
+}
 
 // Type returns the paper's name for a type of message.
 func Type(t model.MessageType) Value {

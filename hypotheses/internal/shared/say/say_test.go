@@ -15,7 +15,7 @@ import (
 )
 
 func TestFill(t *testing.T) {
-	values := Values{"peer": Node(2), "count": Count(3), "lost": Index(timeline.Proof{}, 7), "error": Words("{count} {}"),
+	values := Values{"peer": Node(model.NodeNames{}, 2), "count": Count(3), "lost": Index(timeline.Proof{}, 7), "error": Words("{count} {}"),
 		"clause": Clause("{} of {}", Count(1), Count(3)), "gap": Clause("entry {}", Field(timeline.Proof{}, model.HasIndex))}
 	for template, want := range map[string]string{
 		"{peer} sent {count}":              "node 2 sent 3",

@@ -56,23 +56,13 @@ func (w Wording) IsLike(o Wording) bool {
 	})
 }
 
-// NodeName returns the name that a report has for a node.
-func NodeName(id model.NodeID) string { return id.String() }
-
-// NodeNames returns those of some nodes, in their order and each once. It is never nil.
-func NodeNames(ids ...model.NodeID) []string {
-	names := []string{}
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
-		names = append(names, id.String())
-	}
-	return names
+// NodeNames returns the names of some nodes, in the order of their IDs and each once. It is never nil.
+func NodeNames(namer model.Namer, ids ...model.NodeID) []string {
+	return listNames(namer, slices.Compact(slices.Sorted(slices.Values(ids))))
 }
 
 // Named is [Nodes] for nodes that are known by their names.
-func Named(names []string) Value { return Value{render: func() any { return phrase.Nodes(names) }} }
-
-// Subject is [Named] for the beginning of a sentence.
-func Subject(names []string) Value { return Value{render: func() any { return phrase.Subject(names) }} }
+func Named(names []string) Value { return Value{render: func() any { return phrase.NodeIDs(names) }} }
 
 // BareNames returns "2 and 3", as in "leaders {}".
 func BareNames(names []string) Value { return Value{render: func() any { return phrase.List(names) }} }

@@ -22,9 +22,9 @@ func (n *node) omit(r *libraryRule, l level, at *call, v values, missing shows.M
 }
 
 // wordUnproven returns what is left to say of an omission that is not proven.
-func (d *deviation) wordUnproven(library model.System) say.Wording {
+func (d *deviation) wordUnproven(namer model.Namer, library model.System) say.Wording {
 	w := say.Wording{Template: "No line shows the call[[ of {owed}]] that was due on {node}", Library: library,
-		Nodes: say.NodeNames(d.missing.Node)}
+		Nodes: say.NodeNames(namer, d.missing.Node)}
 	if d.rule.call != "" {
 		w.Values = values{"owed": asCall(d.rule.call)}
 	}

@@ -75,6 +75,9 @@ type node struct {
 	workState
 }
 
+// NodeName implements [model.Namer].
+func (n *node) NodeName(id model.NodeID) string { return n.cluster.NodeName(id) }
+
 // A moment is a call, with the progress of its node's loop until then.
 type moment struct {
 	*call
@@ -86,6 +89,8 @@ func (m moment) sayNumber() say.Value { return say.Recorded(m.call, m.Number) }
 
 // A Checker follows the calls of all clusters of a trace. The zero value is ready to use.
 type Checker struct {
+	Names model.NodeNames
+
 	open    map[*calltrace.Cluster]*cluster // that have further calls
 	results map[string]*Result
 }
@@ -100,7 +105,7 @@ func (k *Checker) Add(c *calltrace.Call) {
 	key := c.Instance.Cluster
 	g := k.open[key]
 	if g == nil {
-		g = newCluster(key)
+		g = newCluster(key, k.Names)
 		k.open[key] = g
 		k.results[key.Name] = g.Result
 	}
@@ -126,9 +131,9 @@ func (k *Checker) Finish() map[string]*Result {
 	return k.results
 }
 
-func newCluster(c *calltrace.Cluster) *cluster {
+func newCluster(c *calltrace.Cluster, names model.NodeNames) *cluster {
 	g := &cluster{
-		Result:    &Result{Cluster: c, byPlace: map[place]*deviation{}},
+		Result:    &Result{Cluster: c, names: names, byPlace: map[place]*deviation{}},
 		nodeOf:    map[*calltrace.Instance]*node{},
 		byID:      map[nodeID][]*node{},
 		forgotten: map[messageKind]bool{},
@@ -242,10 +247,12 @@ func (n *node) ticksSince(m moment) int { return n.callCounts[calltrace.Tick] - 
 
 func (n *node) sayTicksSince(m moment) say.Value { return say.TicksSince(m.call, n.ticksSince(m)) }
 
-func sayConf(c *call, conf calltrace.Conf) say.Value { return say.Recorded(c, conf.Config()) }
+func (n *node) sayConf(c *call, conf calltrace.Conf) say.Value {
+	return say.Recorded(c, conf.Config().Describe(n))
+}
 
 // sayOwnConf returns the last membership of n.
-func (n *node) sayOwnConf() say.Value { return sayConf(cmp.Or(n.confShownBy, n.Creation), n.conf) }
+func (n *node) sayOwnConf() say.Value { return n.sayConf(cmp.Or(n.confShownBy, n.Creation), n.conf) }
 
 // isTraced reports whether any instance has had an ID.
 func (g *cluster) isTraced(id nodeID) bool { return g.byID[id] != nil }

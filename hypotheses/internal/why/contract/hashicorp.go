@@ -130,7 +130,7 @@ func (n *node) checkReturn(c *call) {
 		// An FSM may keep its state elsewhere, so an empty snapshot is a hint.
 		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.lastPersist != nil && o.lastPersist.Index == c.Index }); i >= 0 {
 			writer := n.cluster.nodes[i]
-			writer.deviate(snapshotEmpty, hint, writer.lastPersist, values{"index": sayIndex(c), "peer": say.ID(n.ID)})
+			writer.deviate(snapshotEmpty, hint, writer.lastPersist, values{"index": sayIndex(c), "peer": say.ID(n, n.ID)})
 		}
 	}
 }
@@ -173,7 +173,7 @@ func (n *node) checkData(c *call) {
 		} else if origin != nil && !slices.Contains(origin.Entries, e) {
 			// A store may transform payloads on purpose, as for encryption.
 			n.deviate(dataChanged, hint, n.atCreation(c),
-				values{"index": say.Recorded(origin, e.Index), "term": say.Recorded(origin, e.Term), "peer": say.ID(origin.Instance.ID)})
+				values{"index": say.Recorded(origin, e.Index), "term": say.Recorded(origin, e.Term), "peer": say.ID(n, origin.Instance.ID)})
 		}
 	}
 }

@@ -46,7 +46,7 @@ func (n *node) checkServers(c *call) {
 		if m := c.Message; m.Type.IsResponse() {
 			delete(n.sendFailures, m.From)
 		} else if c.IsAnonymous && g.find(m.From, c.Time) != nil {
-			n.deviate(headerLost, hint, n.atCreation(c), values{"peer": say.ID(m.From)})
+			n.deviate(headerLost, hint, n.atCreation(c), values{"peer": say.ID(n, m.From)})
 		}
 	}
 }
@@ -112,7 +112,8 @@ func (n *node) checkBootstrap() {
 		if b := o.acceptedBootstrap; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
 			isSplit := n.hasLed && o.hasLed && n.IsProvenPeer(o.Instance)
 			n.deviate(bootstrapConflict, faultIf(isSplit, hint), own,
-				values{"voters": say.Recorded(own, own.Conf.Voters), "peer": say.ID(o.ID), "peerVoters": say.Recorded(b, b.Conf.Voters)})
+				values{"voters": say.Recorded(own, say.NodeNames(n, own.Conf.Voters...)), "peer": say.ID(n, o.ID),
+					"peerVoters": say.Recorded(b, say.NodeNames(n, b.Conf.Voters...))})
 			return
 		}
 	}
@@ -184,6 +185,6 @@ func (n *node) checkAddress(s calltrace.Server, origin *call) {
 	}
 
 	// A transport may listen on all interfaces, or behind a proxy that the test has cut, so this stays a hint.
-	n.deviate(memberAddress, hint, origin, values{"peer": say.ID(s.ID), "address": say.Recorded(c, c.Address),
+	n.deviate(memberAddress, hint, origin, values{"peer": say.ID(n, s.ID), "address": say.Recorded(c, c.Address),
 		"peerAddress": say.Recorded(peer.Creation, peer.Creation.Address), "error": sayError(c)})
 }

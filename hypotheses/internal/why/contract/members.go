@@ -161,7 +161,7 @@ func (n *node) compareVoters(p *node) {
 			level = hint
 		}
 		n.deviate(confDiffers, level, n.Creation, values{"conf": n.sayOwnConf(), "applied": say.Recorded(n.lastCall, n.state.Applied),
-			"peer": say.ID(p.ID), "peerConf": p.sayOwnConf()})
+			"peer": say.ID(n, p.ID), "peerConf": p.sayOwnConf()})
 	}
 }
 
@@ -183,7 +183,7 @@ func (n *node) checkVoters() {
 			case n.cluster.find(o.ID, max(o.Start, n.Start)) != nil:
 				twin = o.ID
 			case isAlone(o) && isAlone(n.Instance):
-				n.deviate(separateGroups, hint, n.Creation, values{"peer": say.ID(o.ID)}).because(o.Creation)
+				n.deviate(separateGroups, hint, n.Creation, values{"peer": say.ID(n, o.ID)}).because(o.Creation)
 				return
 			}
 		}
@@ -197,13 +197,13 @@ func (n *node) checkVoters() {
 
 	var duplicate say.Value
 	if twin != 0 {
-		duplicate = say.ID(twin)
+		duplicate = say.ID(n, twin)
 	}
 
 	for _, id := range slices.DeleteFunc(missing, n.Cluster.IsAmongSiblings) {
 		// A voter whose messages arrive exists, in a process that is not traced.
 		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.stepsBySender[id] > 0 }) {
-			n.deviate(voterMissing, hint, cmp.Or(n.lastConfChange, n.Creation), values{"peer": say.ID(id), "duplicate": duplicate})
+			n.deviate(voterMissing, hint, cmp.Or(n.lastConfChange, n.Creation), values{"peer": say.ID(n, id), "duplicate": duplicate})
 		}
 	}
 }
@@ -215,7 +215,7 @@ func (n *node) checkSnapshots() {
 		if m.firstStep != nil && !hasCaughtUp && !slices.Contains(m.Metadata.Conf.Members(), id) {
 			// A newer snapshot may follow at once.
 			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call,
-				values{"index": say.Recorded(m.batch.call, m.Metadata.Index), "peer": say.ID(id)}).because(m.firstStep)
+				values{"index": say.Recorded(m.batch.call, m.Metadata.Index), "peer": say.ID(n, id)}).because(m.firstStep)
 		}
 	}
 
@@ -233,7 +233,7 @@ func (n *node) checkSnapshotWait(id nodeID) {
 
 	if !w.isSent {
 		if isLong {
-			n.deviate(snapshotPending, hint, w.call, values{"took": n.sayTicksSince(w.moment), "peer": say.ID(id)})
+			n.deviate(snapshotPending, hint, w.call, values{"took": n.sayTicksSince(w.moment), "peer": say.ID(n, id)})
 		}
 		return
 	}
@@ -247,8 +247,8 @@ func (n *node) checkSnapshotWait(id nodeID) {
 
 	at, unreported := n.locate(m.batch, m.part), n.lacks(m.batch.call, n.End)
 	if hasEnded {
-		n.omit(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": say.ID(id)}, unreported).because(m.batch.call, m.firstStep)
+		n.omit(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": say.ID(n, id)}, unreported).because(m.batch.call, m.firstStep)
 	} else {
-		n.omit(snapshotInTransit, hint, at, values{"index": say.Recorded(m.batch.call, m.Metadata.Index), "peer": say.ID(id)}, unreported)
+		n.omit(snapshotInTransit, hint, at, values{"index": say.Recorded(m.batch.call, m.Metadata.Index), "peer": say.ID(n, id)}, unreported)
 	}
 }

@@ -42,20 +42,21 @@ func (o *obligation) sayAge() say.Value {
 }
 
 // describe returns o for the nodes on which its call is proven to be missing, and false if there are none.
-func (o *obligation) describe(library model.System, lives []*timeline.Timeline, text lineText) (owed check.Owed, isOwed bool) {
+func (o *obligation) describe(namer model.Namer, library model.System, lives []*timeline.Timeline, text lineText) (owed check.Owed,
+	isOwed bool) {
 	for _, m := range o.missing {
 		if m.Prove(lives).OK() {
 			owed.Touched = append(owed.Touched, m.Node)
 		}
 	}
 
-	w := say.Wording{Template: o.wording.Template, Library: library, Nodes: say.NodeNames(owed.Touched...),
+	w := say.Wording{Template: o.wording.Template, Library: library, Nodes: say.NodeNames(namer, owed.Touched...),
 		Values: values{"took": o.sayAge()}}
 	maps.Copy(w.Values, o.wording.Values)
 
 	owed.Since, owed.IsOverdue = o.Time, o.isOverdue
 	owed.Obligation = model.Obligation{Kind: o.kind, Nodes: w.Nodes, Age: o.age.Seconds(), Summary: w.Sentence(),
-		Proof: quoteCalls([]*call{o.call}, text)}
+		Proof: quoteCalls(namer, []*call{o.call}, text)}
 	return owed, len(owed.Touched) > 0
 }
 

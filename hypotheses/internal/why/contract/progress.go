@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -266,7 +265,7 @@ func (g *cluster) recordProgress(at model.Stamp) {
 
 	for _, n := range g.nodes {
 		if drop := n.lastCallOf[calltrace.Drop]; drop != nil && !drop.IsPanicking && n.Next == nil && drop.Time < g.lastCommit {
-			g.progress.Stopped = append(g.progress.Stopped, say.NodeName(n.ID))
+			g.progress.Stopped = append(g.progress.Stopped, g.NodeName(n.ID))
 		}
 	}
 

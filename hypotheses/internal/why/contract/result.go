@@ -39,6 +39,7 @@ type Result struct {
 	*calltrace.Cluster
 	IsLeaderless bool // it was bootstrapped, and no node ever knew a leader
 
+	names   model.NodeNames
 	found   []*deviation
 	byPlace map[place]*deviation
 
@@ -46,6 +47,9 @@ type Result struct {
 	owed       []obligation
 	hasElected bool
 }
+
+// NodeName implements [model.Namer].
+func (r *Result) NodeName(id model.NodeID) string { return r.names.NodeName(id) }
 
 type place struct {
 	rule, call  string
@@ -168,7 +172,8 @@ func (r *Result) Describe(lives []*timeline.Timeline, o check.Options) *check.Ca
 		return nil
 	}
 
-	out := &check.Calls{Contract: library, Leads: r.listLeads(library, lives, o), Progress: r.describeProgress(library, lives, o),
+	out := &check.Calls{Contract: library, Names: r.names,
+		Leads: r.listLeads(library, lives, o), Progress: r.describeProgress(library, lives, o),
 		IsIncomplete: r.IsWindow || r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests, MayBeNew: r.IsRestartedEmpty}
 	if r.Gap != nil {
 		out.Cut = &model.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
@@ -179,7 +184,7 @@ func (r *Result) Describe(lives []*timeline.Timeline, o check.Options) *check.Ca
 
 func (r *Result) listLeads(library model.System, lives []*timeline.Timeline, o check.Options) (leads []check.Lead) {
 	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
-		lead := d.newLead(library, lives, o.Text)
+		lead := d.newLead(r, library, lives, o.Text)
 		lead.StopsWrites = r.stopsWrites(d)
 		lead.IsFatal = d.at.Panic != "" || hasPanickedWith(d.at, o.Failure)
 		leads = append(leads, lead)
@@ -204,7 +209,7 @@ func hasPanickedWith(c *call, f *model.TestFailure) bool {
 func (r *Result) describeProgress(library model.System, lives []*timeline.Timeline, o check.Options) check.Progress {
 	p := r.progress
 	for _, x := range r.owed {
-		if owed, isOwed := x.describe(library, lives, o.Text); isOwed {
+		if owed, isOwed := x.describe(r, library, lives, o.Text); isOwed {
 			p.Owed = append(p.Owed, owed)
 		}
 	}
@@ -238,12 +243,12 @@ func (d *deviation) findBasis(lives []*timeline.Timeline) model.Basis {
 	return model.ProvenBasis
 }
 
-func (d *deviation) newLead(library model.System, lives []*timeline.Timeline, text lineText) check.Lead {
-	lead := check.Lead{Deviation: d.report(library, text), Reach: d.touches, MayStall: d.rule.mayStall}
+func (d *deviation) newLead(namer model.Namer, library model.System, lives []*timeline.Timeline, text lineText) check.Lead {
+	lead := check.Lead{Deviation: d.report(namer, library, text), Reach: d.touches, MayStall: d.rule.mayStall}
 	lead.Basis, lead.IsBrief = d.findBasis(lives), d.rule.isBrief
 
 	w := say.Wording{Template: d.rule.Says, Fallback: "{Node} broke the rule to " + d.rule.Title, Library: library,
-		Nodes: say.NodeNames(d.node), Values: d.values}
+		Nodes: say.NodeNames(namer, d.node), Values: d.values}
 	nodes := d.nodes
 
 	switch {
@@ -253,21 +258,21 @@ func (d *deviation) newLead(library model.System, lives []*timeline.Timeline, te
 			return id == d.node || !isOmission || other.Prove(lives).OK()
 		})
 	case d.missing.Due != nil: // it may be a suspect, but nothing can establish it as the cause
-		w, nodes = d.wordUnproven(library), []nodeID{d.node}
+		w, nodes = d.wordUnproven(namer, library), []nodeID{d.node}
 		lead.Level, lead.Effect = model.HintLevel, check.OtherEffect
 	}
 
-	lead.Nodes, lead.Summary, lead.Clause = say.NodeNames(nodes...), w.Sentence(), w.Clause()
+	lead.Nodes, lead.Summary, lead.Clause = say.NodeNames(namer, nodes...), w.Sentence(), w.Clause()
 	return lead
 }
 
 // report returns the parts of a deviation that do not depend on its basis.
-func (d *deviation) report(library model.System, text lineText) model.Deviation {
+func (d *deviation) report(namer model.Namer, library model.System, text lineText) model.Deviation {
 	r := d.rule
 	out := model.Deviation{
 		Rule:     r.Name,
 		Parts:    []string{string(r.Part)},
-		Node:     say.NodeName(d.node),
+		Node:     namer.NodeName(d.node),
 		Count:    d.count,
 		Must:     r.IsMust,
 		Unsafe:   d.isUnsafe(),
@@ -275,7 +280,7 @@ func (d *deviation) report(library model.System, text lineText) model.Deviation 
 		IsNear:   r.isNear,
 		Call:     rule.Facts{Library: library}.Fill(cmp.Or(r.call, method(d.at))),
 		NextStep: r.NextStep(library),
-		Proof:    quoteCalls(slices.Concat(d.proof, d.values.Calls(r.Says)), text),
+		Proof:    quoteCalls(namer, slices.Concat(d.proof, d.values.Calls(r.Says)), text),
 	}
 
 	if d.at.Site != nil {
@@ -296,13 +301,13 @@ func (d *deviation) report(library model.System, text lineText) model.Deviation 
 type lineText = func(model.Position) string
 
 // quoteCalls returns some calls, which may be nil or repeated, in the order of the trace.
-func quoteCalls(calls []*call, text lineText) (quotes []model.Quote) {
+func quoteCalls(namer model.Namer, calls []*call, text lineText) (quotes []model.Quote) {
 	calls = generic.Filter(calls, func(c *call) bool { return c != nil })
 	slices.SortFunc(calls, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
 
 	// A call may also be there as a copy with another location.
 	for _, c := range slices.CompactFunc(calls, func(a, b *call) bool { return a.Pos == b.Pos }) {
-		quotes = append(quotes, say.QuoteCall(c, c.Instance.ID, text))
+		quotes = append(quotes, say.QuoteCall(namer, c, c.Instance.ID, text))
 	}
 	return quotes
 }

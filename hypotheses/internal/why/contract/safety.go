@@ -50,16 +50,16 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 	isFounding := e.Term == first.Term && e.Type != model.EntryNormal && peer.hasBootstrapped(e.Index)
 	if isFounding {
 		if isOfOwnBootstrap && !n.conf.Equal(peer.conf) {
-			n.deviate(bootstrapDiffers, hint, n.bootstrap, values{"index": say.Recorded(c, e.Index), "peer": say.ID(peer.ID)}).because(first.call)
+			n.deviate(bootstrapDiffers, hint, n.bootstrap, values{"index": say.Recorded(c, e.Index), "peer": say.ID(n, peer.ID)}).because(first.call)
 		}
 		return
 	}
 
 	level := n.levelOfConflict(first.call)
 	if isOfOwnBootstrap {
-		n.deviate(bootstrapDiffers, level, n.bootstrap, values{"index": say.Recorded(c, e.Index), "peer": say.ID(peer.ID)}).because(first.call)
+		n.deviate(bootstrapDiffers, level, n.bootstrap, values{"index": say.Recorded(c, e.Index), "peer": say.ID(n, peer.ID)}).because(first.call)
 	}
-	n.deviate(committedConflict, level, c, values{"index": say.Recorded(c, e.Index), "peer": say.ID(peer.ID)}).because(first.call)
+	n.deviate(committedConflict, level, c, values{"index": say.Recorded(c, e.Index), "peer": say.ID(n, peer.ID)}).because(first.call)
 }
 
 func (n *node) checkElection(c *call) {
@@ -87,7 +87,7 @@ func (n *node) checkElection(c *call) {
 	isShared := func(id nodeID) bool { return slices.Contains(n.conf.Voters, id) }
 	if peer := first.call.Instance; peer.ID != n.ID && slices.ContainsFunc(first.voters, isShared) {
 		n.deviate(twoLeaders, n.levelOfConflict(first.call), c,
-			values{"term": say.Recorded(c, s.Term), "peer": say.ID(peer.ID)}).because(first.call)
+			values{"term": say.Recorded(c, s.Term), "peer": say.ID(n, peer.ID)}).because(first.call)
 	}
 }
 
@@ -103,6 +103,6 @@ func (n *node) checkVote(m *sent) {
 		g.votes.Put(key, m)
 	} else if first.To != m.To {
 		n.deviate(doubleVote, n.levelOfConflict(first.batch.call), m.batch.call,
-			values{"first": say.ID(first.To), "second": say.ID(m.To), "term": say.Recorded(m.firstStep, m.Term)}).because(first.firstStep)
+			values{"first": say.ID(n, first.To), "second": say.ID(n, m.To), "term": say.Recorded(m.firstStep, m.Term)}).because(first.firstStep)
 	}
 }

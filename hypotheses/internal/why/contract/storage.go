@@ -264,7 +264,7 @@ func (n *node) reportUnsavedHardState(start *call) {
 
 	o := n.deviate(rule, level, cmp.Or(b.advancedBy, b.call), values{
 		"term": say.Recorded(b.call, want.Term), "storedTerm": say.Recorded(read, read.StoredHardState.Term),
-		"vote": say.Recorded(b.call, want.Vote), "storedVote": say.Recorded(read, read.StoredHardState.Vote)})
+		"vote": say.Recorded(b.call, n.NodeName(want.Vote)), "storedVote": say.Recorded(read, n.NodeName(read.StoredHardState.Vote))})
 	o.because(start)
 }
 
@@ -277,7 +277,7 @@ func (n *node) reportUnsavedConf(start *call) {
 	}
 
 	o := n.deviate(confNotStored, faultIf(isLost, hint), n.lastConfChange,
-		values{"conf": sayConf(n.lastConfChange, n.conf), "storedConf": sayConf(n.lastConfRead, *n.lastConfRead.StoredConf)})
+		values{"conf": n.sayConf(n.lastConfChange, n.conf), "storedConf": n.sayConf(n.lastConfRead, *n.lastConfRead.StoredConf)})
 	o.because(start)
 }
 
@@ -287,7 +287,7 @@ func (n *node) checkInitialState(start *call) {
 	if b := n.savedHardStateReady; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
 		n.deviate(hardStateNotStored, fault, b.advancedBy, values{
 			"term": say.Recorded(b.call, b.HardState.Term), "storedTerm": say.Recorded(start, got.Term),
-			"vote": say.Recorded(b.call, b.HardState.Vote), "storedVote": say.Recorded(start, got.Vote)})
+			"vote": say.Recorded(b.call, n.NodeName(b.HardState.Vote)), "storedVote": say.Recorded(start, n.NodeName(got.Vote))})
 	}
 
 	if start.Conf == nil || start.Conf.Equal(n.conf) || n.confIndex == 0 {
@@ -306,7 +306,7 @@ func (n *node) checkInitialState(start *call) {
 	// A forced recovery replaces the members on purpose, but never by none.
 	level := faultIf(len(next.conf.Voters) == 0, hint)
 	n.deviate(confLost, level, start,
-		values{"conf": sayConf(start, *start.Conf), "applied": say.Recorded(start, got.Applied), "oldConf": n.sayOwnConf()})
+		values{"conf": n.sayConf(start, *start.Conf), "applied": say.Recorded(start, got.Applied), "oldConf": n.sayOwnConf()})
 }
 
 func forgets(s *calltrace.State, term model.Term, vote nodeID) bool {
@@ -326,7 +326,8 @@ func (n *node) checkPromises(start *call) {
 	case vote != nil && restored.Term == vote.Term && restored.Vote != vote.To:
 		if !n.checkSentEarly(vote, start) {
 			n.deviate(voteLost, fault, start,
-				values{"peer": say.ID(vote.To), "term": say.Recorded(vote.firstStep, vote.Term), "vote": say.Recorded(start, restored.Vote)})
+				values{"peer": say.ID(n, vote.To), "term": say.Recorded(vote.firstStep, vote.Term),
+					"vote": say.Recorded(start, n.NodeName(restored.Vote))})
 		}
 	case term != nil && restored.Term < term.Term:
 		if !n.checkSentEarly(term, start) {

@@ -152,7 +152,7 @@ func (n *node) checkStep(c *call) {
 		return
 	}
 	if m.To != 0 && m.To != n.ID {
-		n.deviate(wrongRecipient, fault, c, values{"type": say.Recorded(c, m.Name), "peer": say.ID(m.To)})
+		n.deviate(wrongRecipient, fault, c, values{"type": say.Recorded(c, m.Name), "peer": say.ID(n, m.To)})
 		return
 	}
 
@@ -173,7 +173,7 @@ func (n *node) checkStep(c *call) {
 
 		// A program may send the data separately, or attach it in its transport.
 		if a, b := original.Metadata, m.Metadata; a != nil && b != nil && a.Data != b.Data && min(a.Size, b.Size) > 0 {
-			n.deviate(snapshotChanged, hint, c, values{"index": say.Recorded(c, b.Index), "peer": say.ID(m.From),
+			n.deviate(snapshotChanged, hint, c, values{"index": say.Recorded(c, b.Index), "peer": say.ID(n, m.From),
 				"size": say.Recorded(c, b.Size), "sentSize": say.Recorded(original.batch.call, a.Size)})
 		}
 	} else if !g.forgotten[messageKind{m.Type, m.Reject}] { // or the original may just have been evicted
@@ -405,7 +405,7 @@ func (n *node) reportLoss(r route, l *link) {
 	}
 
 	o := n.omit(rule.about(l.message.Type), hint, n.locate(l.first, l.part),
-		values{"count": say.Count(l.count), "type": say.Recorded(l.first.call, r.name), "peer": say.ID(r.to)},
+		values{"count": say.Count(l.count), "type": say.Recorded(l.first.call, r.name), "peer": say.ID(n, r.to)},
 		shows.MissingCall{Node: r.to, Due: l.first.call, Until: to.End, Count: l.count})
 	o.only(l.first.call)
 	o.touchLink(n, l)

@@ -219,7 +219,7 @@ func (r *Result) Find(lives []*timeline.Timeline, o check.Options) (f Findings) 
 	// In a guessed cluster, the Step of a message may have been given to another.
 	if !r.cluster.IsGuessed {
 		f.Losses = r.findLosses(lives, o)
-		f.UnderWay = r.findUnderWay()
+		f.UnderWay = r.findUnderWay(o.Names)
 	}
 
 	f.Deviations = slices.Concat(r.findUnread(o), r.findLastErrors(lives, o), r.findApplyErrors(o))

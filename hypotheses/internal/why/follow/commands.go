@@ -196,9 +196,9 @@ func (r *Result) findApplyErrors(o check.Options) []model.Deviation {
 			at = &first.err.Site.Location
 		}
 
-		w := say.Wording{Template: "{Node} applied entry {index} " + withError, Nodes: say.NodeNames(failed...), Values: say.Values{
+		w := say.Wording{Template: "{Node} applied entry {index} " + withError, Nodes: say.NodeNames(o.Names, failed...), Values: say.Values{
 			"index": say.Recorded(first.record.Call, c.index), "error": say.RecordedText(first.record.Call, first.err.Text),
-			"others": say.Named(say.NodeNames(others...))}}
+			"others": say.Named(say.NodeNames(o.Names, others...))}}
 		if first.err.Site != nil && first.err.Site.Kind == calltrace.SiteIgnore {
 			w.Template += ", which this line drops"
 		}
@@ -206,7 +206,7 @@ func (r *Result) findApplyErrors(o check.Options) []model.Deviation {
 			w.Template += "; {others} had none"
 		}
 
-		d := newDeviation(applyError, model.ObservedBasis, failed, at, w)
+		d := newDeviation(o.Names, applyError, model.ObservedBasis, failed, at, w)
 		addProof(&d, o, first.record.Of.ID, first.record.Call)
 		d.IsSuspect = differs && o.Test == model.TestFailed
 		found = []model.Deviation{d}

@@ -83,9 +83,9 @@ func (r *Result) doubtApplies(o check.Options) *model.Note {
 	first := oldestOf(id)
 
 	w := say.Wording{Template: "No line shows that {node} applied entry {index} or a later one in the {took} since it was committed",
-		Nodes:  say.NodeNames(ids...),
+		Nodes:  say.NodeNames(o.Names, ids...),
 		Values: say.Values{"index": say.Recorded(first.ready, first.index), "took": say.SinceCall(first.ready, r.nodes[id].last.Time)}}
-	return &model.Note{Name: ApplyUnconfirmed, Summary: w.Clause(), Evidence: []model.Quote{say.QuoteCall(first.ready, id, o.Text)}}
+	return &model.Note{Name: ApplyUnconfirmed, Summary: w.Clause(), Evidence: []model.Quote{say.QuoteCall(o.Names, first.ready, id, o.Text)}}
 }
 
 // doubtDelivery returns a note on the first loss that no cut link and no test explains, or nil. No entry waits for a read, or for a

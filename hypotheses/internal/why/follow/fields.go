@@ -37,8 +37,8 @@ func (r *Result) findUnread(o check.Options) (found []model.Deviation) {
 		}
 
 		id := c.Instance.ID
-		w := say.Wording{Template: fieldNotRead.Says, Nodes: say.NodeNames(id), Values: say.Values{"field": say.Recorded(c, field)}}
-		d := newDeviation(fieldNotRead, model.ProvenBasis, []nodeID{id}, c.Site, w)
+		w := say.Wording{Template: fieldNotRead.Says, Nodes: say.NodeNames(o.Names, id), Values: say.Values{"field": say.Recorded(c, field)}}
+		d := newDeviation(o.Names, fieldNotRead, model.ProvenBasis, []nodeID{id}, c.Site, w)
 		d.Call = "Ready." + field
 		d.IsNear = true
 		addProof(&d, o, id, c)

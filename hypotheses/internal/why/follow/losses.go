@@ -297,11 +297,11 @@ func (r *Result) newLoss(o check.Options, all []lost, side sideOfSend) Loss {
 	}
 
 	subject := "{type} from {senders} to {recipients}"
-	if slices.Equal(say.NodeNames(senders...), say.NodeNames(recipients...)) {
+	if slices.Equal(say.NodeNames(o.Names, senders...), say.NodeNames(o.Names, recipients...)) {
 		subject = "{type} between {senders}"
 	}
 	values := say.Values{"type": say.Message(msgname.Names{Library: model.EtcdRaft}, m.Type),
-		"senders": say.Named(say.NodeNames(senders...)), "recipients": say.Named(say.NodeNames(recipients...)),
+		"senders": say.Named(say.NodeNames(o.Names, senders...)), "recipients": say.Named(say.NodeNames(o.Names, recipients...)),
 		"line": say.Recorded(m.record.Call, &m.site.Location)}
 	l.whereabouts = say.Wording{Template: subject + " was last seen at {line}, and its recipient still needs it", Values: values}
 
@@ -318,7 +318,7 @@ func (r *Result) newLoss(o check.Options, all []lost, side sideOfSend) Loss {
 		w.Template += ". Decoding a message failed " + withError
 	}
 
-	d := newDeviation(MessageLost, model.AbsentBasis, nodes, &m.site.Location, w)
+	d := newDeviation(o.Names, MessageLost, model.AbsentBasis, nodes, &m.site.Location, w)
 	d.Count = total
 	d.IsNear = m.fate == lastSeen
 	if kind := m.Type; pointOf(kind, side) != nil {
@@ -441,9 +441,9 @@ func (r *Result) findLastErrors(lives []*timeline.Timeline, o check.Options) (fo
 			continue
 		}
 
-		w := say.Wording{Template: "{Node} left its last Ready unfinished " + withError, Nodes: say.NodeNames(sender),
+		w := say.Wording{Template: "{Node} left its last Ready unfinished " + withError, Nodes: say.NodeNames(o.Names, sender),
 			Values: say.Values{"error": say.RecordedText(m.record.Call, m.err.Text)}}
-		d := newDeviation(MessageLost, model.AbsentBasis, []nodeID{sender}, &m.site.Location, w)
+		d := newDeviation(o.Names, MessageLost, model.AbsentBasis, []nodeID{sender}, &m.site.Location, w)
 		d.NextStep = "Fix the cause of this error. A Ready that is not finished stops its node."
 		d.IsSuspect = true
 		addCondition(&d, m.site)

@@ -42,11 +42,11 @@ func HasRule(name string) bool {
 }
 
 // newDeviation returns a hint. at may be nil.
-func newDeviation(r *rule.Rule, basis model.Basis, nodes []nodeID, at *model.Location, w say.Wording) model.Deviation {
+func newDeviation(namer model.Namer, r *rule.Rule, basis model.Basis, nodes []nodeID, at *model.Location, w say.Wording) model.Deviation {
 	d := model.Deviation{
 		Rule:     r.Name,
 		Parts:    []string{string(r.Part)},
-		Nodes:    say.NodeNames(nodes...),
+		Nodes:    say.NodeNames(namer, nodes...),
 		Basis:    basis,
 		Count:    1,
 		Level:    model.HintLevel,
@@ -67,7 +67,7 @@ func newDeviation(r *rule.Rule, basis model.Basis, nodes []nodeID, at *model.Loc
 // addProof quotes lines of the trace about a node.
 func addProof(d *model.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
 	for _, c := range lines {
-		d.Proof = append(d.Proof, say.QuoteCall(c, id, o.Text))
+		d.Proof = append(d.Proof, say.QuoteCall(o.Names, c, id, o.Text))
 	}
 }
 

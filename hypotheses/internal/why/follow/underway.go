@@ -9,7 +9,7 @@ import (
 )
 
 // findUnderWay returns the followers that wait for an append, or whose response is awaited, while all those messages may still arrive.
-func (r *Result) findUnderWay() (followers []string) {
+func (r *Result) findUnderWay(namer model.Namer) (followers []string) {
 	mayArrive := map[nodeID]bool{}
 	for _, p := range r.pending {
 		follower := p.To
@@ -28,7 +28,7 @@ func (r *Result) findUnderWay() (followers []string) {
 	}
 
 	maps.DeleteFunc(mayArrive, func(_ nodeID, may bool) bool { return !may })
-	return say.NodeNames(slices.Collect(maps.Keys(mayArrive))...)
+	return say.NodeNames(namer, slices.Collect(maps.Keys(mayArrive))...)
 }
 
 // isUnderWay reports whether nothing suggests that p is lost: its type and its link have worked, and it is not old.

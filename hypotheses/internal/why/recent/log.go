@@ -32,6 +32,9 @@ type Log struct {
 	patience timeline.Patience
 }
 
+// NodeName implements [model.Namer].
+func (log *Log) NodeName(id model.NodeID) string { return log.timeline.NodeName(id) }
+
 // A Reign is the lines of a leader in one term.
 type Reign struct {
 	Leader model.NodeID

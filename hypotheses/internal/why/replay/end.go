@@ -62,7 +62,7 @@ type ending struct {
 func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 	x := &ending{Timeline: t, patience: p}
 	for _, l := range t.Lanes {
-		x.nodes = append(x.nodes, finalState(l))
+		x.nodes = append(x.nodes, finalState(t, l))
 	}
 
 	if all, claims := t.Tenures(), t.Leaders(); len(all) > 0 && len(claims) > 0 {
@@ -81,8 +81,8 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 }
 
 // finalState returns the model of a node after its last event.
-func finalState(l *timeline.Lane) *node {
-	n := &node{id: l.Node, isTraced: true, term: l.Term()}
+func finalState(namer model.Namer, l *timeline.Lane) *node {
+	n := &node{id: l.Node, name: namer.NodeName(l.Node), isTraced: true, term: l.Term()}
 	end := l.End().I + 1
 	start := l.Incarnations[len(l.Incarnations)-1].Begin
 	last, _ := l.LastAt(end)
@@ -164,20 +164,20 @@ func (x *ending) findIdleLeader() *Unfinished {
 			u = &late
 		}
 	}
-	return u.say("leader {id} won term {term}, and has appended and sent nothing for at least {took}",
+	return u.say(x, "leader {id} won term {term}, and has appended and sent nothing for at least {took}",
 		say.Values{"term": say.Term(won, int64(x.tenure.Term))})
 }
 
 // say sets the summary of u, which may be nil. Besides the further values, the template may have its nodes, its entry and its age.
-func (u *Unfinished) say(template string, further say.Values) *Unfinished {
+func (u *Unfinished) say(namer model.Namer, template string, further say.Values) *Unfinished {
 	if u == nil {
 		return nil
 	}
 
-	values := say.Values{"node": say.Nodes(u.Nodes), "id": say.ID(u.Nodes[0]), "index": say.Index(u.Since, int64(u.Index)),
+	values := say.Values{"node": say.Nodes(namer, u.Nodes), "id": say.ID(namer, u.Nodes[0]), "index": say.Index(u.Since, int64(u.Index)),
 		"took": say.Elapsed(u.Since, u.Until, u.age())}
 	maps.Copy(values, further)
-	u.Says = say.Wording{Template: template, Nodes: say.NodeNames(u.Nodes...), Values: values}.Clause()
+	u.Says = say.Wording{Template: template, Nodes: say.NodeNames(namer, u.Nodes...), Values: values}.Clause()
 	return u
 }
 
@@ -212,7 +212,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 	// A logger may drop one node's line. It is unlikely to drop the same line on several, and a tracer drops none.
 	mayBeLostLine := len(oldest.Nodes) == 1 && oldest.Since.Lane.Tracer() == ""
 	oldest.IsOverdue = oldest.IsOverdue && !mayBeLostLine
-	return oldest.say("entry {index} is committed, but {node} {has|have} not applied it for at least {took}", nil)
+	return oldest.say(x, "entry {index} is committed, but {node} {has|have} not applied it for at least {took}", nil)
 }
 
 // isCommand reports whether a committed entry is a client's. Programs skip other entries without logging an apply.
@@ -247,7 +247,7 @@ func (x *ending) findUncommitted() *Unfinished {
 	}
 
 	u := x.waits(Commit, n, i, appended, n.commitAt.Proof, l.Proof(x.tenure.Begin))
-	return u.say("entry {index} of leader {id} has not committed for at least {took}", nil)
+	return u.say(x, "entry {index} of leader {id} has not committed for at least {took}", nil)
 }
 
 // findVacancy looks for a trace that ends without a leader. That is undecidable if a log is missing or the cluster is
@@ -279,7 +279,7 @@ func (x *ending) findVacancy() *Unfinished {
 		return nil
 	}
 
-	return u.say("the logs end during an election: {node} {has|have} no leader", nil)
+	return u.say(x, "the logs end during an election: {node} {has|have} no leader", nil)
 }
 
 // followsSince reports whether later messages show that the node has a leader. A transport's log has no line for that change.
@@ -312,7 +312,7 @@ func (x *ending) findProposal() *Unfinished {
 
 		if dropped < len(waiting) {
 			if u := x.waits(pendingProposal, n, 0, waiting[dropped]); u != nil {
-				return u.say("a proposal on {node} has been neither committed nor rejected for at least {took}", nil)
+				return u.say(x, "a proposal on {node} has been neither committed nor rejected for at least {took}", nil)
 			}
 		}
 	}
@@ -339,11 +339,11 @@ func (x *ending) findStraggler() *Unfinished {
 
 		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
-			leader := say.Values{"leader": say.ID(l.Node)}
+			leader := say.Values{"leader": say.ID(x, l.Node)}
 			if match == 0 { // no line shows an entry that it has
-				return u.say("{node} responds to leader {leader}, but has lacked committed entries for at least {took}", leader)
+				return u.say(x, "{node} responds to leader {leader}, but has lacked committed entries for at least {took}", leader)
 			}
-			return u.say("{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", leader)
+			return u.say(x, "{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", leader)
 		}
 	}
 	return nil
@@ -369,7 +369,7 @@ func (x *ending) findTimeouts() *Unfinished {
 	if last.I < x.tenure.Begin || u.age() > minPatience {
 		return nil
 	}
-	return u.say("the logs end while clients of leader {id} time out", nil)
+	return u.say(x, "the logs end while clients of leader {id} time out", nil)
 }
 
 // FindLostCommits returns the last commit of a cluster and the restart that lost it, if the same nodes
@@ -380,7 +380,7 @@ func FindLostCommits(before, after *timeline.Timeline) (commit model.Index, comm
 	}
 
 	for _, l := range before.Lanes {
-		n := finalState(l)
+		n := finalState(before, l)
 		again := after.Lane(l.Node)
 		// A cluster without proposals has committed only the library's own entries, so no client has lost a write.
 		if again == nil || !again.BeginsWithBoot() || l.Shows(model.Proposing) == 0 {

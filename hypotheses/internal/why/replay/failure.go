@@ -95,7 +95,7 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	isService := r.testsService(kind)
 	fit := generic.Filter(all, func(d *deviation) bool {
 		// If the test's message names a node, a mistake between other nodes is not what it saw.
-		isElsewhere := named != "" && d.node.name() != named && (d.peer == nil || d.peer.name() != named)
+		isElsewhere := named != "" && d.node.name != named && (d.peer == nil || d.peer.name != named)
 		mayBeReader := isService && d.rule == rules.NoApply // a service that does not read its channel looks the same
 		return causesOf[kind].has(d) && !isElsewhere && !mayBeReader
 	})

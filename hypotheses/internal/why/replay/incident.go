@@ -55,8 +55,8 @@ func (r *replay) describeStall(x ranked, d *model.Deviation, w *watcher) *check.
 
 	// The first two points are no leader and a dropped proposal. Only a later one rules them out.
 	if leader, followers := r.findParties(x.deviation, w); leader != nil && slices.Index(catalogue.Points, point) > 1 {
-		incident.Leader = new(leader.name())
-		incident.RuleOut(catalogue.NoLeader, say.Wording{Template: "{node} was elected", Nodes: []string{leader.name()}}.Clause())
+		incident.Leader = new(leader.name)
+		incident.RuleOut(catalogue.NoLeader, say.Wording{Template: "{node} was elected", Nodes: []string{leader.name}}.Clause())
 		incident.RuleOut(catalogue.ProposalDropped, "the failure comes at a later stage")
 		r.countExchange(w, leader, followers).Record(incident, point)
 		if x.stall == rules.StuckWrite && r.servesClients() {
@@ -119,7 +119,7 @@ func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers 
 
 // countExchange counts the messages between a leader and some followers while the watched deviation lasted.
 func (r *replay) countExchange(w *watcher, leader *node, followers []*node) where.Exchange {
-	x := where.Exchange{Leader: leader.name(), Commit: index(max(r.logged(r.highestCommit()), 0))}
+	x := where.Exchange{Leader: leader.name, Commit: index(max(r.logged(r.highestCommit()), 0))}
 	var set nodeSet
 	for _, n := range followers {
 		x.Sent += w.traffic[route{model.Sent, leader.id, n.id, false}]

@@ -11,8 +11,9 @@ import (
 // A node is the model of one server.
 type node struct {
 	id       model.NodeID
-	number   int  // its index in replay.nodes
-	isTraced bool // its own events are in the trace
+	name     string // in reports
+	number   int    // its index in replay.nodes
+	isTraced bool   // its own events are in the trace
 	cursor
 	links []*link // to each peer, by number
 
@@ -94,7 +95,7 @@ func (r *replay) node(id model.NodeID) *node {
 		}
 	}
 	if len(r.nodes) < mostNodes {
-		r.nodes = append(r.nodes, &node{id: id, number: len(r.nodes), process: process{isUp: true}})
+		r.nodes = append(r.nodes, &node{id: id, name: r.NodeName(id), number: len(r.nodes), process: process{isUp: true}})
 	}
 	return r.nodes[len(r.nodes)-1]
 }

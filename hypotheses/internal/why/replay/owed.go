@@ -32,7 +32,7 @@ func (r *replay) describeEnding(p *progress) *model.Ending {
 		end.LastWrite = phrase.Stamp(r.start + model.Stamp(r.progressedAt))
 	}
 	add := func(kind model.ObligationKind, d *deviation, w say.Wording) {
-		end.Pending = append(end.Pending, model.Obligation{Kind: kind, Nodes: []string{d.node.name()}, Age: d.elapsed.Seconds(),
+		end.Pending = append(end.Pending, model.Obligation{Kind: kind, Nodes: []string{d.node.name}, Age: d.elapsed.Seconds(),
 			Summary: w.Sentence(), Proof: r.quoteProof(d)})
 	}
 
@@ -40,7 +40,7 @@ func (r *replay) describeEnding(p *progress) *model.Ending {
 	for _, n := range r.nodes {
 		for _, d := range n.abandoned {
 			if kind := pendingKinds[d.rule]; kind != "" && r.covers(d.rule.Needs) && !r.isFaulted(n) {
-				add(kind, &d, r.word(&d, n.name()))
+				add(kind, &d, r.word(&d, n.name))
 			}
 		}
 	}
@@ -50,7 +50,7 @@ func (r *replay) describeEnding(p *progress) *model.Ending {
 		d := &deviation{rule: rules.NoApply, node: c.proposer, at: c.proposedAt, time: c.time, got: c.entry}
 		r.measure(d)
 
-		w := r.word(d, c.proposer.name())
+		w := r.word(d, c.proposer.name)
 		w.Template = "{Node} accepted the last command as entry {got.index}, and no node applied it{elapsed}"
 		add(model.PendingApply, d, w)
 	}

@@ -100,8 +100,8 @@ func (result *Result) add(r *replay, best []ranked) {
 	result.Untraced = r.untraced
 	result.IsIncomplete = result.IsIncomplete || r.isIncomplete
 	for _, n := range r.nodes {
-		if _, isOfLaterRun := result.Roles[n.name()]; n.isTraced && !isOfLaterRun {
-			result.Roles[n.name()] = r.roleOf(n)
+		if _, isOfLaterRun := result.Roles[n.name]; n.isTraced && !isOfLaterRun {
+			result.Roles[n.name] = r.roleOf(n)
 		}
 	}
 
@@ -161,7 +161,7 @@ func (result *Result) addViolation(r *replay, d *deviation) {
 		Name:     d.rule.Violation,
 		Nodes:    r.names(nodes),
 		Unsafe:   d.rule.IsUnsafe,
-		Summary:  r.word(d, d.node.name()).Clause(),
+		Summary:  r.word(d, d.node.name).Clause(),
 		Evidence: r.quoteProof(d),
 		Remedy:   cmp.Or(d.step, d.rule.NextStep()),
 	})
@@ -181,10 +181,10 @@ func (r *replay) findBasis(d *deviation) model.Basis {
 
 // wordGroup returns the wording of d, with all the nodes of its group of which the same is true.
 func (r *replay) wordGroup(d *deviation) say.Wording {
-	own := r.word(d, d.node.name())
+	own := r.word(d, d.node.name)
 	alike := nodeSet(0).with(d.node)
 	for _, o := range r.found[d.rule] {
-		if o.group == d.group && !alike.has(o.node) && r.word(o, d.node.name()).IsLike(own) {
+		if o.group == d.group && !alike.has(o.node) && r.word(o, d.node.name).IsLike(own) {
 			alike = alike.with(o.node)
 		}
 	}
@@ -197,7 +197,7 @@ func (r *replay) report(x ranked) model.Deviation {
 		Rule:     rule.Name,
 		Basis:    r.findBasis(d),
 		Parts:    []string{string(d.mainPart())},
-		Node:     d.node.name(),
+		Node:     d.node.name,
 		Nodes:    r.names(d.group.nodes),
 		Count:    d.group.count,
 		Must:     rule.IsMust,
@@ -214,8 +214,8 @@ func (r *replay) report(x ranked) model.Deviation {
 	if d.also != "" && d.also != d.mainPart() {
 		out.Parts = append(out.Parts, string(d.also))
 	}
-	if first := d.group.first; r.isViolation(first) && !r.word(first, d.node.name()).IsLike(r.word(d, d.node.name())) {
-		out.Earlier = r.word(first, first.node.name()).Sentence()
+	if first := d.group.first; r.isViolation(first) && !r.word(first, d.node.name).IsLike(r.word(d, d.node.name)) {
+		out.Earlier = r.word(first, first.node.name).Sentence()
 	}
 
 	// The cause of a rule with a failure point describes a stall, and does not fit damage.
@@ -232,7 +232,7 @@ func (d *deviation) mainPart() rules.Part { return cmp.Or(d.part, d.rule.Part) }
 // names returns the names of some nodes, numbers in their numeric order.
 func (r *replay) names(s nodeSet) (names []string) {
 	for _, n := range generic.Filter(r.nodes, s.has) {
-		names = append(names, n.name())
+		names = append(names, n.name)
 	}
 	slices.SortFunc(names, compareNames)
 	return names
@@ -266,7 +266,7 @@ func (r *replay) quoteProof(d *deviation) []model.Quote {
 	quotes := []model.Quote{}
 	for _, l := range d.listLines() {
 		e := l.Event()
-		q := model.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: say.NodeName(e.Node), Time: generic.Deref(phrase.Stamp(e.Time)),
+		q := model.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: r.NodeName(e.Node), Time: generic.Deref(phrase.Stamp(e.Time)),
 			Says: textIf(l == d.because && l != d.at, d.rule.Proof)}
 		if r.options.Text != nil {
 			q.Text = r.options.Text(e.Pos)

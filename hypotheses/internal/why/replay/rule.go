@@ -29,7 +29,7 @@ func (r *replay) listValues(d *deviation, subjects []string) say.Values {
 	elapsed := say.Elapsed(cmp.Or(d.listLines()...).Proof, d.lastLine.Proof, d.elapsed)
 
 	values := say.Values{
-		"Node":   say.Subject(subjects), // all of them, however many
+		"Node":   say.Clause(byNumber(len(subjects), "Node {}", "Nodes {}"), say.BareNames(subjects)), // all of them, however many
 		"node":   say.Named(subjects),
 		"Leader": say.Clause(byNumber(len(subjects), "Leader {}", "Leaders {}"), say.BareNames(subjects)),
 		"leader": say.Clause(byNumber(len(subjects), "leader {}", "leaders {}"), say.BareNames(subjects)),
@@ -94,14 +94,12 @@ func textIf(applies bool, text string) string {
 	return ""
 }
 
-func (n *node) name() string { return say.NodeName(n.id) }
-
 // say returns a missing value if n is nil.
 func (n *node) say() say.Value {
 	if n == nil {
 		return say.Value{}
 	}
-	return say.Node(n.id)
+	return say.Named([]string{n.name})
 }
 
 func (l line) sayTerm(t term) say.Value {

@@ -28,7 +28,7 @@ func TestRules(t *testing.T) {
 			r.run(nil)
 			for _, x := range r.listDeviations() {
 				if x.rule == rule && !x.isCutOff {
-					return textIf(r.isUnsafe(x), "UNSAFE ") + r.word(x, x.node.name()).Sentence()
+					return textIf(r.isUnsafe(x), "UNSAFE ") + r.word(x, x.node.name).Sentence()
 				}
 			}
 			return ""

@@ -95,10 +95,10 @@ func (w *watcher) count(e *model.Event) {
 }
 
 func (w *watcher) addStep(e *model.Event, m *message) {
-	s := model.SceneStep{From: say.NodeName(e.Node), Label: w.r.line.label(e), At: model.Where{Source: e.Pos.Source, Line: e.Pos.Line},
+	s := model.SceneStep{From: w.r.NodeName(e.Node), Label: w.r.line.label(e), At: model.Where{Source: e.Pos.Source, Line: e.Pos.Line},
 		IsRejection: e.Reject, IsOffending: w.r.line.step == w.d.at.step}
 	if m != nil {
-		s.To = say.NodeName(e.To)
+		s.To = w.r.NodeName(e.To)
 	}
 	w.Steps, w.messages = append(w.Steps, s), append(w.messages, m)
 }
@@ -116,7 +116,7 @@ func (w *watcher) addNodes(actor *node) {
 
 		// A scene cannot hold the -1 of a program that counts from 0.
 		commit := w.r.logged(n.commit)
-		s := model.SceneNode{Node: n.name(), Term: uint64(n.term),
+		s := model.SceneNode{Node: n.name, Term: uint64(n.term),
 			Commit: uint64(max(commit, 0)), CommitBefore: uint64(max(w.r.logged(before), 0)), IsCommitUnknown: commit == -1,
 			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(role.String())),
 			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}

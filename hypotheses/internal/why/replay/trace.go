@@ -25,6 +25,9 @@ type trace struct {
 	isCutOff    bool   // see timeline.Timeline
 }
 
+// NodeName implements [model.Namer].
+func (t *trace) NodeName(id model.NodeID) string { return t.lives[0].NodeName(id) }
+
 // isOneCluster reports whether the lanes show several nodes from their start that belong together.
 // Nodes that each form a cluster of their own are misconfigured, and break no rule.
 func isOneCluster(lanes []*timeline.Lane) bool {

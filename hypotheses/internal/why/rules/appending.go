@@ -62,7 +62,7 @@ func findUnansweredAppends(k *link) *Finding {
 		return nil
 	}
 
-	values := say.Values{"sender": say.Node(k.Reign.Leader)}
+	values := say.Values{"sender": say.Node(k, k.Reign.Leader)}
 	return blame(unanswered[0], len(unanswered), values, mark(unanswered[0], "no reply follows"), mark(unanswered.Last(), "nor here")).
 		in(AppendPart, HangPart).given(unsent)
 }

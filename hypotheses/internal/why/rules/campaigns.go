@@ -252,7 +252,7 @@ func findUnusedWins(s *Symptom) *Finding {
 	later := s.Of(c.ask.Node).After(c.ask)
 	for _, n := range s.Voters {
 		if isPending := n != c.ask.Node && len(later.With(n).Received()) == 0 && len(later.With(n).Of(model.SendFailed)) == 0; isPending {
-			f.Values["pending"] = say.Node(n)
+			f.Values["pending"] = say.Node(s, n)
 			return f.advising("Lead as soon as the votes and the candidate's own are a majority, without waiting for the reply of {pending}")
 		}
 	}

@@ -143,7 +143,7 @@ func findLockedWait(s *Symptom, n model.NodeID) *Finding {
 		}
 
 		if reply := sends[i:].Until(next.At+2*handling).With(request.Peer).Sent(model.MsgAppResp, model.MsgVoteResp).First(); reply != nil {
-			values := say.Values{"elapsed": elapsed(call, next), "peer": say.Node(cmp.Or(failure.Peer, call.Peer))}
+			values := say.Values{"elapsed": elapsed(call, next), "peer": say.Node(s, cmp.Or(failure.Peer, call.Peer))}
 			return blame(call, 1, values, mark(call, ""), mark(request, "this request waits"), mark(failure, ""), mark(reply, "only now")).
 				in(LockPart, HangPart)
 		}

@@ -311,7 +311,7 @@ func (s *Symptom) findBacklog(c *Claim) *Claim {
 		return nil
 	}
 
-	values := say.Values{"peer": say.Node(row.Peer), "count": say.Count(len(earlier)), "got.index": field(row, model.HasMatch)}
+	values := say.Values{"peer": say.Node(s, row.Peer), "count": say.Count(len(earlier)), "got.index": field(row, model.HasMatch)}
 	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry {}", indexAt(later[0].Reply, later[0].End())),
 		mark(row, "its newest match index"))
 	f.Says = "{Leader} handles the replies of {peer} late: it was still working through {count} that accept entry {got.index}"

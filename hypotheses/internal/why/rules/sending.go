@@ -313,8 +313,8 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 		if len(heard)+len(responses) > 0 {
 			return nil
 		}
-		values := say.Values{"peer": say.Node(n), "elapsed": elapsed(r.Lines[0], until)}
-		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "{} has heard nothing from it", say.Node(n))).
+		values := say.Values{"peer": say.Node(s, n), "elapsed": elapsed(r.Lines[0], until)}
+		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "{} has heard nothing from it", say.Node(s, n))).
 			given(s.ProveAbsence(r.Leader, timeline.LineOf(model.Sent), s.countBeats(until.At-r.Start()), r.Lines[0], until))
 	}
 
@@ -402,8 +402,8 @@ func findLateHeartbeats(s *Symptom) *Finding {
 			return nil
 		}
 
-		values := say.Values{"peer": say.Node(t.ask.Node), "elapsed": elapsed(last, t.ask), "outstanding": say.Words("")}
-		return blame(last, 0, values, mark(last, "its last message to {}", say.Node(t.ask.Node)), mark(t.ask, "the election")).
+		values := say.Values{"peer": say.Node(s, t.ask.Node), "elapsed": elapsed(last, t.ask), "outstanding": say.Words("")}
+		return blame(last, 0, values, mark(last, "its last message to {}", say.Node(s, t.ask.Node)), mark(t.ask, "the election")).
 			in(SendPart, TimerPart).
 			given(s.ProveAbsence(last.Node, timeline.SendLine(last.Type), s.countBeats(t.ask.At-last.At), last, t.ask))
 	})

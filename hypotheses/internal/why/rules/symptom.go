@@ -253,7 +253,7 @@ func (s *Symptom) findLink(n model.NodeID) *link {
 }
 
 // peer returns the follower as the object of a sentence.
-func (k *link) peer() say.Value { return say.Node(k.follower) }
+func (k *link) peer() say.Value { return say.Node(k, k.follower) }
 
 // newest returns the highest index that the leader has long had, and the line that shows it.
 func (s *Symptom) newest() (index int64, by *recent.Line) {

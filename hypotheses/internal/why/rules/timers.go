@@ -241,7 +241,7 @@ func findNeedlessElections(s *Symptom) *Finding {
 		if last == nil || t.ask.At-last.At > t.usualGap()*6/5 {
 			return nil
 		}
-		f := t.blameCampaignAfter(last)
+		f := t.blameCampaignAfter(s, last)
 		if last.Type == model.MsgApp && !last.IsAccepted() { // the handler may return before it gets to the timer
 			return f.in(TimerPart, AppendPart)
 		}
@@ -249,9 +249,9 @@ func findNeedlessElections(s *Symptom) *Finding {
 	})
 }
 
-func (t takeover) blameCampaignAfter(heard *recent.Line) *Finding {
+func (t takeover) blameCampaignAfter(namer model.Namer, heard *recent.Line) *Finding {
 	values := say.Values{"delay": between(heard, t.ask), "response": say.Clause("receiving {} from", say.Type(heard.Type)),
-		"sender": say.Node(heard.Peer)}
+		"sender": say.Node(namer, heard.Peer)}
 	return blame(t.ask, 1, values, expect(heard, "this should reset the timer"), mark(t.ask, ""))
 }
 
@@ -272,7 +272,7 @@ func (s *Symptom) findUnprovoked() (*Finding, takeover) {
 		if len(own.Since(t.reign.Start()).Received(model.MsgTimeoutNow)) > 0 {
 			continue
 		}
-		if f := cmp.Or(t.findStalePreVote(own), t.findIgnoredHeartbeat(s)); f != nil {
+		if f := cmp.Or(t.findStalePreVote(s, own), t.findIgnoredHeartbeat(s)); f != nil {
 			return f, t
 		}
 	}
@@ -286,7 +286,7 @@ func (s *Symptom) findUnprovoked() (*Finding, takeover) {
 //	sending message  type=RequestVoteReply term=1 granted=true
 //	received message type=PreVoteReply granted=true
 //	sending message  type=RequestVote term=2
-func (t takeover) findStalePreVote(own recent.Lines) *Finding {
+func (t takeover) findStalePreVote(namer model.Namer, own recent.Lines) *Finding {
 	preVote := own.Sent(model.MsgPreVote).Last()
 	if preVote == nil {
 		return nil
@@ -303,7 +303,7 @@ func (t takeover) findStalePreVote(own recent.Lines) *Finding {
 		return nil
 	}
 
-	values := say.Values{"term": termOf(t.ask), "sender": say.Node(t.reign.Leader)}
+	values := say.Values{"term": termOf(t.ask), "sender": say.Node(namer, t.reign.Leader)}
 	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"),
 		expect(t.ask, "no new pre-vote")).
 		saying("{Node} campaigned in term {term} on a pre-vote that it had begun before it followed {sender}").
@@ -329,7 +329,7 @@ func (t takeover) findIgnoredHeartbeat(s *Symptom) *Finding {
 	if heard[:len(heard)-1].Any(func(l *recent.Line) bool { return !l.IsAccepted() }) {
 		return nil
 	}
-	return t.blameCampaignAfter(heard.Last())
+	return t.blameCampaignAfter(s, heard.Last())
 }
 
 // findFirstTimeout returns how long after the last of the starts the first campaign began, or 0.

@@ -63,7 +63,7 @@ func findUnsendable(s *Symptom) *Finding {
 	failures = failures.With(last.Peer).Where(func(l *recent.Line) bool { return l.Node == last.Node })
 	values := say.Values{"count": say.Count(len(failures)), "peer": say.Words("its peers")}
 	if last.Peer != 0 {
-		values["peer"] = say.Node(last.Peer)
+		values["peer"] = say.Node(s, last.Peer)
 	}
 	f := blame(last, len(failures), values, mark(s.Of(last.Node).Before(last).With(last.Peer).Sent().Last(), ""), mark(last, ""))
 	f.Basis = model.ObservedBasis
@@ -111,7 +111,7 @@ func findErrorReplies(s *Symptom) *Finding {
 	last = failures.Where(func(l *recent.Line) bool { return l.Type == failures[0].Type }).Last()
 
 	f := &Finding{Nodes: []model.NodeID{last.Peer}, Count: len(failures), Basis: model.ObservedBasis,
-		Values: say.Values{"count": say.Count(len(failures)), "sender": say.Node(last.Node)},
+		Values: say.Values{"count": say.Count(len(failures)), "sender": say.Node(s, last.Node)},
 		Lines:  []Mark{mark(link.Before(last).Sent().Last(), ""), expect(last, "an error reply, so the node is reachable")}}
 	if errclass.Trouble(last.Text) == model.TooLarge {
 		f.Step = "Limit the size of each request, or raise the size limit of the receiving server"

@@ -106,7 +106,7 @@ func findRefusedVotes(s *Symptom) *Finding {
 	}
 
 	last := refused[len(refused)-1]
-	values := say.Values{"sender": say.Node(last.request.Peer), "request.term": termOf(last.request)}
+	values := say.Values{"sender": say.Node(s, last.request.Peer), "request.term": termOf(last.request)}
 	if last.reply == nil {
 		f := blame(last.request, len(refused), values, mark(refused[0].request, "no reply"), mark(last.request, "no reply"))
 		f.supportedBy(s.ProveAbsence(last.request.Node, timeline.SendLine(model.MsgVoteResp), 1, last.request, nil))
@@ -218,7 +218,7 @@ func (s *Symptom) findExpiredCalls(candidate, voter model.NodeID) (found *Findin
 		next := asks.After(ask).First()
 		if reply.At > end.At && (next == nil || reply.At < next.At) {
 			expired = append(expired, ask)
-			values := say.Values{"count": say.Count(len(expired)), "peer": say.Node(voter), "timeout": between(ask, end)}
+			values := say.Values{"count": say.Count(len(expired)), "peer": say.Node(s, voter), "timeout": between(ask, end)}
 			found = blame(ask, len(expired), values, mark(ask, ""), expect(end, "it gives up"), mark(reply, "only now"))
 		}
 	}

@@ -69,7 +69,7 @@ func findWaitForAll(s *Symptom, n model.NodeID) *Finding {
 		isAwake = isAwake || isOwed && len(between.Since(w.ready.At+length/4).Until(w.act.At-length/4)) > 0
 		if found == nil {
 			values := say.Values{"had": say.Words(w.had), "acted": say.Words(w.acted), "elapsed": elapsed(w.ready, w.act),
-				"peer": say.Node(end.Peer)}
+				"peer": say.Node(s, end.Peer)}
 			found = blame(w.act, 1, values, mark(w.ready, "it could go on from here"), mark(end, "the call ends"), expect(w.act, "only now")).
 				in(w.parts...)
 		}
@@ -127,7 +127,7 @@ func (s *Symptom) findHeldRounds(n model.NodeID) *Finding {
 
 	call, next := held[0].Line, held[2].Line
 	values := say.Values{"had": say.Words("sent no request to any peer"), "acted": say.Words("went on"),
-		"elapsed": elapsed(call, next), "peer": say.Node(call.Peer)}
+		"elapsed": elapsed(call, next), "peer": say.Node(s, call.Peer)}
 	return blame(next, count, values, held...).in(SendPart, LockPart).
 		advising("Give each call a deadline, and begin the next round of requests without waiting for the calls of the last")
 }
@@ -145,7 +145,7 @@ func (s *Symptom) findOpenCampaign(n model.NodeID) *Finding {
 		return nil
 	}
 
-	f := blame(call, 1, say.Values{"peer": say.Node(call.Peer)}, mark(call, "this call never ends"), mark(run.Last(), "it still runs")).
+	f := blame(call, 1, say.Values{"peer": say.Node(s, call.Peer)}, mark(call, "this call never ends"), mark(run.Last(), "it still runs")).
 		in(CampaignPart, HangPart)
 	f.supportedBy(s.ProveAbsence(n, timeline.SendLine(model.MsgVote), 1, call, nil))
 
@@ -158,7 +158,7 @@ func (s *Symptom) findOpenCampaign(n model.NodeID) *Finding {
 		isOfTerm := func(l *recent.Line) bool { return l.Term == call.Term }
 		isAsked := run.With(other).Sent(model.MsgVote).Any(isOfTerm) || s.Of(other).With(n).Received(model.MsgVote).Any(isOfTerm)
 		if other != n && !isAsked {
-			f.Values["rival"] = say.Node(other)
+			f.Values["rival"] = say.Node(s, other)
 			return f.saying("{Node} kept waiting for the vote of {peer}, and never asked {rival}")
 		}
 	}

@@ -42,7 +42,7 @@ func (s *Symptom) findWaitToAnswer(n model.NodeID) *Finding {
 			continue
 		}
 
-		f := blame(waiting[0], len(waiting), say.Values{"peer": say.Node(peer)}, mark(heard, "the last from that node"),
+		f := blame(waiting[0], len(waiting), say.Values{"peer": say.Node(s, peer)}, mark(heard, "the last from that node"),
 			expect(waiting[0], "no write succeeds from here on"), mark(committed, "a majority has them"))
 		f.Basis = model.InferredBasis // only their time ties the waiting clients to that peer
 		f.Step = "Answer the client once a majority has its entry, and do not wait for a call to each follower in the write handler"

@@ -177,7 +177,7 @@ func findUnsteppedVotes(s *Symptom) *Finding {
 		return nil
 	}
 	failure := s.Of(last.Node).Since(s.Due()).With(last.Peer).Of(model.SendFailed).Last()
-	f := blame(last, len(sent), say.Values{"peer": say.Node(last.Peer)}, mark(last, "no receipt or response follows"), mark(failure, ""))
+	f := blame(last, len(sent), say.Values{"peer": say.Node(s, last.Peer)}, mark(last, "no receipt or response follows"), mark(failure, ""))
 	f.Site = nil // either end may be at fault
 	return f.in(TransportPart).saying("No vote request of {node} has reached the library on {peer}, although that node runs").
 		given(s.ProveAbsence(last.Peer, timeline.SendLine(model.MsgVoteResp), len(sent), sent.With(last.Peer)[0], nil))

@@ -41,23 +41,19 @@ func Node(id string) string {
 }
 
 // NodeID formats a node by its ID. 0 means the writer of a log that never identifies itself.
-func NodeID(id model.NodeID) string {
+func NodeID(names model.Namer, id model.NodeID) string {
 	if id == 0 {
 		return "the log"
 	}
-	return "node " + id.String()
+	return "node " + names.NodeName(id)
 }
 
-// NodeIDs formats a set of nodes by their IDs: "node 2", "nodes 2 and 3".
-func NodeIDs(ids []model.NodeID) string {
+// NodeIDs formats a set of nodes by the IDs that their program gives them, which may be words: "node 2", "nodes n2 and n3".
+func NodeIDs(ids []string) string {
 	if len(ids) == 0 {
 		return "no node"
 	}
-	words := make([]string, len(ids))
-	for i, id := range ids {
-		words[i] = id.String()
-	}
-	return Plural(len(ids), "node ", "nodes ") + List(words)
+	return Plural(len(ids), "node ", "nodes ") + List(ids)
 }
 
 // isBareID reports whether a word is an id or an address: it begins with a digit or

@@ -134,11 +134,23 @@ const MostNamed = 4
 
 // SomeNodes is Nodes for at most MostNamed names, with a count of the rest. Without names it returns unnamed.
 func SomeNodes(names []string, unnamed string) string {
-	switch n := len(names); {
-	case n == 0:
+	if len(names) == 0 {
 		return unnamed
-	case n > MostNamed:
-		names = append(names[:MostNamed-1:MostNamed-1], Count(n-MostNamed+1)+" more")
 	}
-	return Nodes(names)
+	return Nodes(limitNames(names))
+}
+
+// SomeNodeIDs is NodeIDs for at most MostNamed nodes, with a count of the rest. It is empty if there is none.
+func SomeNodeIDs(ids []string) string {
+	if len(ids) == 0 {
+		return ""
+	}
+	return NodeIDs(limitNames(ids))
+}
+
+func limitNames(names []string) []string {
+	if n := len(names); n > MostNamed {
+		return append(names[:MostNamed-1:MostNamed-1], Count(n-MostNamed+1)+" more")
+	}
+	return names
 }
