@@ -80,7 +80,7 @@ type identity struct {
 	noted bool         // noteGroup has been called
 	toAll bool         // all received messages agree on to
 
-	selfName string // as notes print self
+	selfName string // of self; empty in an identity that was restored from a state
 
 	// states means that role and now are valid, rows that last is.
 	states, rows bool
@@ -263,8 +263,8 @@ func (id *identity) noteWriter(e *model.Event) {
 	}
 }
 
-// nameIn returns the name that an event has for a node, or else its ID.
-func nameIn(e *model.Event, node model.NodeID) string {
+// namesIn returns the names behind the hashed IDs of an event.
+func namesIn(e *model.Event) model.NodeNames {
 	names := model.NodeNames{}
 	if e.Writer != "" {
 		names.Add(e.Writer)
@@ -274,7 +274,7 @@ func nameIn(e *model.Event, node model.NodeID) string {
 			names.Add(name)
 		}
 	}
-	return names.NodeName(node)
+	return names
 }
 
 // learn updates the identity from one of its events.
@@ -324,7 +324,7 @@ func (id *identity) learn(e *model.Event) {
 	}
 
 	if id.self == 0 {
-		id.self, id.selfName = self, nameIn(e, self)
+		id.self, id.selfName = self, namesIn(e).NodeName(self)
 		id.detectMerged()
 		return
 	}

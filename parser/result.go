@@ -386,11 +386,12 @@ func (r *Result) addNotes(s *source, in model.Input) {
 			isReplicaNumber := how == "prefix" && numberIn(strings.TrimSuffix(w.name, "-1")) == id.self
 			isNamed := how != "label" && res.reading != nil && res.reading.NameOf(id.self) != "" // so the number only counts the logs
 			if by != 0 && by != id.self && !isReplicaNumber && !isNamed {
+				self := cmp.Or(id.selfName, id.self.String())
 				if how == "label" {
 					add("%s indicates node %s, but its messages are sent as node %s; the label takes precedence "+
-						"(hint: check that it is on the right file)", what, by, id.selfName)
+						"(hint: check that it is on the right file)", what, by, self)
 				} else {
-					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, id.selfName)
+					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, self)
 				}
 			}
 		}

@@ -81,11 +81,12 @@ func (s *script) serveSlowly(writes int, second, third time.Duration) *script {
 		}
 		s.now += second
 		s.deliver(2, 1, "type=AppendEntriesReply term=1 success=true")
-		s.commitTo(s.last)
+		s.commitOn(s.last, 1)
 		s.log(1, "proposal done", "index=%d", s.last)
 		s.now += third
 		s.deliver(3, 1, "type=AppendEntriesReply term=1 success=true")
 		s.idle(1)
+		s.commitOn(s.last, s.followers...)
 	}
 	return s
 }
@@ -107,7 +108,7 @@ func TestLatencyExplainsSlowWrites(t *testing.T) {
 	x.logs.Between(x.report, model.Stamp(calm.UnixNano()), model.NoStamp)
 	want(x, "over 6 writes in the time range. Largest step", true)
 
-	want(newTelling(t, newScript().serve(6).serveSlowly(3, 0, scriptBeat).files()), "Follower 3 took a median of 210 ms for 3", true)
+	want(newTelling(t, newScript().serve(6).serveSlowly(3, 0, scriptBeat).files()), "Follower 3 took a median of 206 ms for 3", true)
 	want(newTelling(t, newScript().serve(6).serveSlowly(2, 0, scriptBeat).files()), "Follower 3", false)
 }
 

@@ -49,6 +49,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		spans := in.listSpans()
 		if in == last {
 			spans = append(spans, found.readMembers(in)...)
+			spans = append(spans, in.enter(model.WritesAccount, in.findUnseenVoter(found.Members, spans))...)
 		} else {
 			spans = last.endEarlierRun(spans)
 		}
@@ -144,7 +145,9 @@ func (f *Findings) noteStaged(in *input, incidents []incident) {
 	}
 	for _, x := range incidents {
 		if s := x.lead(); s.IsOngoing() && s.affectsWrites() {
-			f.StagedStalls = append(f.StagedStalls, check.NewEpisode(&s.Result))
+			stall := check.NewEpisode(&s.Result)
+			stall.Basis = s.findBasis()
+			f.StagedStalls = append(f.StagedStalls, stall)
 		}
 	}
 }
