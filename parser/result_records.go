@@ -25,8 +25,8 @@ type RecordStats struct {
 	lastGuessed  int64
 
 	// Guessed counts their events, and GuessedWrites the messages and proposals among those.
-	Guessed, GuessedWrites int64       `json:",omitempty"`
-	GuessedMessages        int64       `json:",omitempty"` // the messages alone
+	Guessed, GuessedWrites int64 `json:",omitempty"`
+	GuessedMessages        int64 `json:",omitempty"` // the messages alone
 
 	// IsStated is set if the log has documented statements, and those outrank all guesses, even if it has no message.
 	IsStated bool `json:",omitempty"`

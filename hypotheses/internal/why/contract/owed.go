@@ -43,7 +43,7 @@ func (o *obligation) sayAge() say.Value {
 
 // describe returns o for the nodes on which its call is proven to be missing, and false if there are none.
 func (o *obligation) describe(namer model.Namer, library model.System, lives []*timeline.Timeline,
-text lineText) (owed check.Owed, isOwed bool) {
+	text lineText) (owed check.Owed, isOwed bool) {
 	var basis model.Basis
 	for _, m := range o.missing {
 		if proof := m.Prove(lives); proof.OK() {
