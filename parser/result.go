@@ -268,7 +268,7 @@ func (r *Result) addNotes(s *source, in model.Input) {
 	r.Notes = append(r.Notes, s.recordNotes()...)
 	r.Notes = append(r.Notes, s.badValueNotes()...)
 	if s.freeformLines > 0 {
-		r.addRoutineNote("%s", s.freeformNote()) // an answer that rests on a guess says so itself
+		r.addRoutineNote("%s", s.freeformNote(res)) // an answer that rests on a guess says so itself
 		if res.st.sources[0] == s {
 			r.Notes = append(r.Notes, r.unnamedLogNotes(res, s)...)
 		}

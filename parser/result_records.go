@@ -188,18 +188,32 @@ func (s *source) countFreeform(e *model.Event) {
 			return
 		}
 	}
-	s.examples = append(s.examples, freeformExample{e.Pos.Line, kind, namesIn(e).Replace(e.String())})
+	s.examples = append(s.examples, freeformExample{e.Pos.Line, kind, *e})
 }
 
 // A freeformExample is a heuristically parsed line and its interpretation.
 type freeformExample struct {
-	line    int64
-	kind    string
-	meaning string
+	line  int64
+	kind  string
+	event model.Event
+}
+
+// describe prints the event with the names of its nodes. It may lack that of its writer, which the stream's reading has.
+func (x *freeformExample) describe(res *resolver) string {
+	e := &x.event
+	names := namesIn(e)
+	if res != nil && res.reading != nil {
+		for _, id := range []model.NodeID{e.From, e.To, e.Peer, e.Lead, e.Vote} {
+			if name := res.reading.NameOf(id); name != "" {
+				names.Add(name)
+			}
+		}
+	}
+	return names.Replace(e.String())
 }
 
 // freeformNote describes how much of a log was parsed heuristically.
-func (s *source) freeformNote() string {
+func (s *source) freeformNote(res *resolver) string {
 	if s.restored != nil {
 		return s.restored.freeformNote
 	}
@@ -212,7 +226,7 @@ func (s *source) freeformNote() string {
 		} else {
 			b.WriteString(", ")
 		}
-		fmt.Fprintf(&b, "line %d as %q", o.line, o.meaning)
+		fmt.Fprintf(&b, "line %d as %q", o.line, o.describe(res))
 	}
 
 	b.WriteString(" (hint: raftdiag explain logging shows how to log exact events)")

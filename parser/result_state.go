@@ -176,7 +176,7 @@ func (r *Result) State() *State {
 	}
 
 	for _, s := range r.all {
-		x := s.state()
+		x := s.state(r.streams[s])
 		x.Archive = archives[s.archive]
 		out.Sources = append(out.Sources, x)
 	}
@@ -197,7 +197,7 @@ func (r *Result) State() *State {
 	return out
 }
 
-func (s *source) state() SourceState {
+func (s *source) state(res *resolver) SourceState {
 	x := SourceState{
 		Name: s.name, Label: s.label, Node: uint64(s.node), Pipe: s.pipe, Copies: s.copies, Packing: uint8(s.kind), Written: s.written(),
 		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
@@ -217,7 +217,7 @@ func (s *source) state() SourceState {
 		x.Turned, x.Counted = s.log.Turned, s.log.Counted
 	}
 	if s.freeformLines > 0 {
-		x.OwnNote = s.freeformNote()
+		x.OwnNote = s.freeformNote(res)
 	}
 	if s.info != nil {
 		x.Size = s.info.Size()
