@@ -126,7 +126,7 @@ func TestCSVNames(t *testing.T) {
 	names.Add("east")
 
 	sent := &model.Event{Kind: model.Sent, Message: model.Message{From: north, To: east}}
-	messages := slices.Values([]model.Passage{{Sent: sent, Why: "node " + east.String() + "'s log ends too soon"}})
+	messages := slices.Values([]model.Passage{{Sent: sent, Why: "node east's log ends too soon"}})
 	traffic := export.Traffic{Messages: messages, Proposals: slices.Values([]model.ProposalPath{}), Names: names}
 	row := table(t, &export.Run{Report: &model.Report{}, Traffic: slices.Values([]export.Traffic{traffic})})[0]
 	if row["node"] != "north" || row["peer"] != "east" || row["note"] != "node east's log ends too soon" {
