@@ -268,7 +268,7 @@ func (r *Result) addNotes(s *source, in model.Input) {
 	r.Notes = append(r.Notes, s.recordNotes()...)
 	r.Notes = append(r.Notes, s.badValueNotes()...)
 	if s.freeformLines > 0 {
-		r.addRoutineNote("%s", s.freeformNote()) // an answer that rests on a guess says so itself
+		r.addRoutineNote("%s", s.freeformNote(res)) // an answer that rests on a guess says so itself
 		if res.st.sources[0] == s {
 			r.Notes = append(r.Notes, r.unnamedLogNotes(res, s)...)
 		}
@@ -386,11 +386,12 @@ func (r *Result) addNotes(s *source, in model.Input) {
 			isReplicaNumber := how == "prefix" && numberIn(strings.TrimSuffix(w.name, "-1")) == id.self
 			isNamed := how != "label" && res.reading != nil && res.reading.NameOf(id.self) != "" // so the number only counts the logs
 			if by != 0 && by != id.self && !isReplicaNumber && !isNamed {
+				self := cmp.Or(id.selfName, id.self.String())
 				if how == "label" {
 					add("%s indicates node %s, but its messages are sent as node %s; the label takes precedence "+
-						"(hint: check that it is on the right file)", what, by, id.self)
+						"(hint: check that it is on the right file)", what, by, self)
 				} else {
-					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, id.self)
+					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, self)
 				}
 			}
 		}

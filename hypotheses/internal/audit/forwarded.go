@@ -66,7 +66,7 @@ func (r *run) checkForwardedAnswers() {
 
 		early[follower]++
 		if early[follower] >= repeated {
-			values := say.Values{"follower": say.ID(follower), "leader": say.ID(g.lane.Node), "index": answer.asIndex()}
+			values := say.Values{"follower": say.ID(r, follower), "leader": say.ID(r, g.lane.Node), "index": answer.asIndex()}
 			b := newBreach(EarlyAnswer, answer.at, g.term, values,
 				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
 			r.report(b.saying("follower {follower} acknowledged write {index} before leader {leader} had heard a majority accept it").

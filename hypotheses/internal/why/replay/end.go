@@ -73,7 +73,7 @@ type ending struct {
 func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 	x := &ending{Timeline: t, patience: p}
 	for _, l := range t.Lanes {
-		x.nodes = append(x.nodes, finalState(l))
+		x.nodes = append(x.nodes, finalState(t, l))
 	}
 
 	if all, claims := t.Tenures(), t.Leaders(); len(all) > 0 && len(claims) > 0 {
@@ -92,8 +92,8 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 }
 
 // finalState returns the model of a node after its last event.
-func finalState(l *timeline.Lane) *node {
-	n := &node{id: l.Node, isTraced: true, term: l.Term()}
+func finalState(namer model.Namer, l *timeline.Lane) *node {
+	n := &node{id: l.Node, name: namer.NodeName(l.Node), isTraced: true, term: l.Term()}
 	end := l.End().I + 1
 	start := l.Incarnations[len(l.Incarnations)-1].Begin
 	last, _ := l.LastAt(end)
@@ -189,7 +189,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 	if u == nil || u.mayBeUnlogged() {
 		return nil
 	}
-	return u.sayWait("leader {id} won term {term}, and has appended and sent nothing for at least {took}",
+	return u.sayWait(x, "leader {id} won term {term}, and has appended and sent nothing for at least {took}",
 		"leader {id} won term {term}, and no line shows that it appended or sent anything",
 		say.Values{"term": say.Term(won, int64(x.tenure.Term))})
 }
@@ -201,23 +201,23 @@ func (u *Unfinished) mayBeUnlogged() bool {
 }
 
 // sayWait is say with one template for work that is proven not to be done, and one for the rest.
-func (u *Unfinished) sayWait(proven, unproven string, further say.Values) *Unfinished {
+func (u *Unfinished) sayWait(namer model.Namer, proven, unproven string, further say.Values) *Unfinished {
 	if u != nil && u.Absence.OK() {
-		return u.say(proven, further)
+		return u.say(namer, proven, further)
 	}
-	return u.say(unproven, further)
+	return u.say(namer, unproven, further)
 }
 
 // say sets the summary of u, which may be nil. Besides the further values, the template may have its nodes, its entry and its age.
-func (u *Unfinished) say(template string, further say.Values) *Unfinished {
+func (u *Unfinished) say(namer model.Namer, template string, further say.Values) *Unfinished {
 	if u == nil {
 		return nil
 	}
 
-	values := say.Values{"node": say.Nodes(u.Nodes), "id": say.ID(u.Nodes[0]), "index": say.Index(u.Since, int64(u.Index)),
+	values := say.Values{"node": say.Nodes(namer, u.Nodes), "id": say.ID(namer, u.Nodes[0]), "index": say.Index(u.Since, int64(u.Index)),
 		"took": say.Elapsed(u.Since, u.Until, u.age())}
 	maps.Copy(values, further)
-	u.Says = say.Wording{Template: template, Nodes: say.NodeNames(u.Nodes...), Values: values}.Clause()
+	u.Says = say.Wording{Template: template, Nodes: say.NodeNames(namer, u.Nodes...), Values: values}.Clause()
 	return u
 }
 
@@ -253,7 +253,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 	}
 
 	oldest.Nodes = due[oldest.Index]
-	return oldest.sayWait("entry {index} is committed, but {node} {has|have} not applied it for at least {took}",
+	return oldest.sayWait(x, "entry {index} is committed, but {node} {has|have} not applied it for at least {took}",
 		"entry {index} is committed, but no line shows that {node} applied it", nil)
 }
 
@@ -289,7 +289,7 @@ func (x *ending) findUncommitted() *Unfinished {
 	}
 
 	u := x.waits(Commit, n, i, appended, n.commitAt.Proof, l.Proof(x.tenure.Begin))
-	return u.sayWait("entry {index} of leader {id} has not committed for at least {took}",
+	return u.sayWait(x, "entry {index} of leader {id} has not committed for at least {took}",
 		"no line shows that entry {index} of leader {id} committed", nil)
 }
 
@@ -322,7 +322,7 @@ func (x *ending) findVacancy() *Unfinished {
 		return nil
 	}
 
-	return u.say("the logs end during an election: {node} {has|have} no leader", nil)
+	return u.say(x, "the logs end during an election: {node} {has|have} no leader", nil)
 }
 
 // followsSince reports whether later messages show that the node has a leader. A transport's log has no line for that change.
@@ -355,7 +355,7 @@ func (x *ending) findProposal() *Unfinished {
 
 		if dropped < len(waiting) {
 			if u := x.waits(pendingProposal, n, 0, waiting[dropped]); u != nil {
-				return u.sayWait("a proposal on {node} has been neither committed nor rejected for at least {took}",
+				return u.sayWait(x, "a proposal on {node} has been neither committed nor rejected for at least {took}",
 					"no line shows that a proposal on {node} was committed or rejected", nil)
 			}
 		}
@@ -384,11 +384,11 @@ func (x *ending) findStraggler() *Unfinished {
 		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
 			const unproven = "{node} responds to leader {leader}, but no line shows that it has the committed entries"
-			leader := say.Values{"leader": say.ID(l.Node)}
+			leader := say.Values{"leader": say.ID(x, l.Node)}
 			if match == 0 { // no line shows an entry that it has
-				return u.sayWait("{node} responds to leader {leader}, but has lacked committed entries for at least {took}", unproven, leader)
+				return u.sayWait(x, "{node} responds to leader {leader}, but has lacked committed entries for at least {took}", unproven, leader)
 			}
-			return u.sayWait("{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", unproven, leader)
+			return u.sayWait(x, "{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", unproven, leader)
 		}
 	}
 	return nil
@@ -414,7 +414,7 @@ func (x *ending) findTimeouts() *Unfinished {
 	if last.I < x.tenure.Begin || u.age() > minPatience {
 		return nil
 	}
-	return u.say("the logs end while clients of leader {id} time out", nil)
+	return u.say(x, "the logs end while clients of leader {id} time out", nil)
 }
 
 // FindLostCommits returns the last commit of a cluster and the restart that lost it, if the same nodes
@@ -425,7 +425,7 @@ func FindLostCommits(before, after *timeline.Timeline) (commit model.Index, comm
 	}
 
 	for _, l := range before.Lanes {
-		n := finalState(l)
+		n := finalState(before, l)
 		again := after.Lane(l.Node)
 		// A cluster without proposals has committed only the library's own entries, so no client has lost a write.
 		if again == nil || !again.BeginsWithBoot() || l.Shows(model.Proposing) == 0 {
