@@ -46,5 +46,5 @@ func (l *Logs) describeMissingFields() string {
 	if len(parts) == 0 {
 		return ""
 	}
-	return "Log the missing fields: " + strings.Join(parts, "; ") + "."
+	return "Log the fields that were not read, by these names: " + strings.Join(parts, "; ") + "."
 }

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -82,6 +83,21 @@ func TestTimesOfLines(t *testing.T) {
 				t.Errorf("%s: got %s, want %s", name, got, c.want)
 			}
 			res.Close()
+		}
+	}
+}
+
+func TestMisdatedLineIsNotTheEnd(t *testing.T) {
+	const hour = model.Stamp(time.Hour)
+	for name, c := range map[string]struct{ last, other, event, want model.Stamp }{
+		"a day ahead of the next event": {last: hour, other: 25 * hour, event: hour + 1, want: model.NoStamp},
+		"a little ahead":                {last: hour, other: 2 * hour, event: hour + 1, want: 2 * hour},
+		"before another node's log":     {last: 24 * hour, other: 25 * hour, event: hour, want: 25 * hour},
+	} {
+		s := source{last: c.last, lastOther: c.other}
+		s.countStamp(c.event)
+		if s.lastOther != c.want {
+			t.Errorf("%s: got %d, want %d", name, s.lastOther, c.want)
 		}
 	}
 }

@@ -126,6 +126,12 @@ func (s *source) countStamp(t model.Stamp) {
 	if s.first == model.NoStamp || t < s.first {
 		s.first = t
 	}
+
+	// An unrelated line that is over half a day ahead of a later event has only a time of day, and was given the wrong date.
+	const halfDay = model.Stamp(12 * time.Hour)
+	if t >= s.last && s.lastOther > t+halfDay {
+		s.lastOther = model.NoStamp
+	}
 	s.last = max(s.last, t)
 }
 

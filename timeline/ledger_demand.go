@@ -3,6 +3,8 @@ package timeline
 import (
 	"cmp"
 	"slices"
+
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Demand is a proposal that reached the leader and was not refused, or an entry of its term above the commit index. A stall begins
@@ -73,10 +75,26 @@ func (u *Unsent) toStall() Stall {
 		s.To, s.Open = int(commits[0].At), false
 	}
 
+	// While nothing has committed, the stuck entry is the first of all, which may be a no-op from before the proposals.
+	if u.Commit == 0 {
+		s.From = ten.findOwnEntrySent(s.From)
+	}
+
 	last, _ := l.LastAt(s.To)
 	s.Last, s.Rounds = max(last, s.Index), l.Rounds(s.From, s.To)
 	s.Unlogged = l.hidesCommits() && !l.group.commits
 	return s
+}
+
+// findOwnEntrySent returns the position of the leader's first append with an entry of its own term, or end if none precedes that.
+func (ten *Tenure) findOwnEntrySent(end int) int {
+	for _, i := range ten.Lane.positionsOf(model.Sent, ten.Begin, end) {
+		e := ten.Lane.Event(int(i))
+		if ten.Lane.rec(int(i)).carriesEntries() && e.Has(model.HasEntryTerm) && e.EntryTerm == ten.Term {
+			return int(i)
+		}
+	}
+	return end
 }
 
 // addOwnProposal extends a stall of entries from earlier terms to the leader's first own entry, if a proposal has asked for one.

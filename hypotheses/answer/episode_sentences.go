@@ -128,6 +128,26 @@ func (s *Source) sayUnlocated(g *model.Group, e *model.Episode, v phrase.Values)
 	return Say("commits-unknown", v)
 }
 
+// respondsToEmpty reports whether a follower responds to the appends without entries.
+func respondsToEmpty(f model.Place) bool {
+	return deref(f.Traffic).WithEntries != nil && PassesHeartbeats(&f)
+}
+
+// narrowToMessages returns the key of the sentence for a lagging member of whose messages only one kind fails. It is "" otherwise.
+func narrowToMessages(e *model.Episode, point string, members []string) string {
+	if len(e.Followers) != 1 || !slices.Equal(members, []string{e.Followers[0].Node}) {
+		return ""
+	}
+
+	switch f := e.Followers[0]; {
+	case point == causes.NoResponse && PassesHeartbeats(&f):
+		return "no-response/some"
+	case point == causes.NoDelivery && f.Gate == "heard":
+		return "member/no-delivery/heard"
+	}
+	return ""
+}
+
 // sayFailurePoint returns the headline for a confirmed failure point. It has the hypothesis ID if messages show it.
 func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string, v phrase.Values) Headline {
 	key, cause := point, ""
@@ -139,7 +159,6 @@ func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string,
 	countsDeadVoters := cause == causes.DeadVoters && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
 	isInTransit := deref(e.Gate) == "received" || deref(e.Gate) == "heard"
 	rejectsOthers := func(f model.Place) bool { return deref(f.Traffic).Rejections > 0 } // appends that follow the missing one
-	respondsToEmpty := func(f model.Place) bool { return deref(f.Traffic).WithEntries != nil && PassesHeartbeats(&f) }
 	getsEmpty := func(f model.Place) bool {
 		return e.IsOngoing() && deref(deref(f.Traffic).AppendsSent) > deref(f.Traffic).AppendsHeld
 	}
@@ -155,6 +174,7 @@ func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string,
 			v.Nodes = []string{e.Followers[0].Node}
 			v.Who = About(g, v.Nodes).Who
 		}
+		key = cmp.Or(narrowToMessages(e, point, v.Nodes), key)
 	case key == causes.NoQuorum && countsDeadVoters:
 		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), countVoters(g, e)
 		v.Nodes, v.Who = e.Causes[0].Nodes, About(g, e.Causes[0].Nodes).Who

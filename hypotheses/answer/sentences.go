@@ -38,6 +38,9 @@ var sentences = map[string]string{
 	"member/no-quorum":     "{its|their} responses [arrive|arrived], but the match index [does|did] not advance.",
 	"member/apply-stalled": "Apply stalled: entries [commit|committed], but {who} [{does|do}|did] not apply them.",
 
+	// The appends to such a member arrive.
+	"member/no-delivery/heard": "{response} from {who} [does|did] not reach the leader.",
+
 	// The same for operators, who do not ask at which step a write stops.
 	"plain/no-broadcast":          "Writes [fail|failed]: the leader [does|did] not replicate them.",
 	"plain/no-response":           "Writes [fail|failed]: too few members [store|stored] them.",

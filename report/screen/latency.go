@@ -57,7 +57,7 @@ func describeLatency(l *model.Latency) string {
 		text += " in the time range"
 	}
 	if l.EndsAtQuorum {
-		text += ", up to the quorum (commits are not logged)"
+		text += ", up to the quorum (no line was read as the leader's commit)"
 	}
 
 	if l.Slow != nil {

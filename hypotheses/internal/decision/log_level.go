@@ -13,7 +13,7 @@ func requireCommits(claim *check.Claim, pack *systems.Pack) *check.Claim {
 		return claim
 	}
 
-	const says = "No line shows a fault, but this log level does not show whether writes commit."
+	const says = "No line shows a fault, but none that was read shows whether writes commit."
 	calm := claim.Symptom
 	symptom := check.NewSymptom(model.Open, calm.Basis, says, calm.Nodes, calm.Lines)
 	symptom.Scope, symptom.Point, symptom.Harmless = calm.Scope, calm.Point, calm.Harmless

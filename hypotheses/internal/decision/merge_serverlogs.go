@@ -247,6 +247,10 @@ func addCauses(e *model.Episode, more []model.Cause) {
 	for _, c := range more {
 		isKnown := slices.ContainsFunc(e.Causes, func(o model.Cause) bool { return o.Name == c.Name })
 		if !isKnown && !c.Suggested && canExplain(c.Name, generic.Deref(e.FailurePoint)) {
+			// The episode's messages prove where writes stop, and not a cause that other lines only suggest.
+			if !c.Proven && !causes.Has(c.Name, causes.FromSymptoms) {
+				c.Kind = model.InferredCause
+			}
 			e.Causes = append(e.Causes, c)
 		}
 	}

@@ -32,3 +32,14 @@ func TestSymptomOfRepairedLoss(t *testing.T) {
 		}
 	}
 }
+
+// Messages prove where writes stop. They do not prove a cause that other lines only suggest.
+func TestAddedCauseIsInferredUnlessProven(t *testing.T) {
+	for isProven, want := range map[bool]model.CauseKind{false: model.InferredCause, true: ""} {
+		e := model.Episode{FailurePoint: new("no-response")}
+		addCauses(&e, []model.Cause{{Name: "slow-disk", Proven: isProven}})
+		if got := e.Causes[0].Kind; got != want {
+			t.Errorf("proven %t: kind %q, want %q", isProven, got, want)
+		}
+	}
+}

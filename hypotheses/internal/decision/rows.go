@@ -51,6 +51,8 @@ func isNoStall(found *model.Findings, g *model.Group) bool {
 		return false
 	case found.Symptom.IsUnsafe:
 		return true
+	case found.Point() == "" && found.State() == model.Open && generic.Deref(e.Overdue).What == model.OwedMember:
+		return true // it is about one member, and not about a write
 	case found.Point() != "", found.State() != model.Impaired: // if writes fail, the rows show how far they get
 		return false
 	}

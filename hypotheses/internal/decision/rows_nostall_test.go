@@ -31,6 +31,8 @@ func TestIsNoStall(t *testing.T) {
 		"crash with an entry":     {a: Answer{Cause: down, Episode: new(0)}, g: Group{Episodes: []model.Episode{{Index: new(uint64(4))}}}},
 		"crash with a point":      {a: Answer{Cause: down, FailurePoint: point}},
 		"crash that stops writes": {a: Answer{Cause: down, State: model.Down}},
+		"doubt about a member": {a: Answer{State: model.Open, Episode: new(0)}, want: true,
+			g: Group{Episodes: []model.Episode{{Overdue: &model.Overdue{What: model.OwedMember}}}}},
 		"exit":                    {g: exited, want: true},
 		"incident beside an exit": {a: Answer{Episode: new(0)}, g: exited},
 		"violation":               {a: Answer{Cause: new("log-lost")}, g: Group{Violations: []model.Violation{{Name: "log-lost"}}}, want: true},

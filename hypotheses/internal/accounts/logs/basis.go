@@ -70,7 +70,7 @@ func (in *input) restOn(r *span, proof timeline.AbsenceProof, what string) []*sp
 // newUnproven returns the doubt for a line that is missing from at on, and whose absence is not proven.
 func (in *input) newUnproven(at timeline.Proof, proof timeline.AbsenceProof, what string, suspects []*catalogue.Hypothesis) *span {
 	says, ask := "no line shows "+what, "log more (raftdiag explain logging)"
-	lines := in.quote(at, "the expected line does not follow")
+	lines := in.quote(at, "the expected line was not found after it")
 
 	switch exit := proof.Interruption(); {
 	case exit.OK():
@@ -78,7 +78,7 @@ func (in *input) newUnproven(at timeline.Proof, proof timeline.AbsenceProof, wha
 		ask, lines = "read the quoted line, and the lines after it", append(in.cite(exit.Proof, exit.String()), lines...)
 	case proof.Doubt() == timeline.LacksLines:
 		says += ", but some lines after the quoted one are missing or were not read"
-		ask = "check how each kind of line was read (raftdiag formats LOG...), and turn off any sampling"
+		ask = "check how each kind of line was read (raftdiag formats LOG...), and whether the logger drops lines"
 	}
 
 	r := in.newSpan(check.Open, at, termAt(at), says)

@@ -157,7 +157,7 @@ func (in *input) findStuckProgress(s *timeline.Stall, n model.NodeID) []*span {
 	}
 
 	last := rows[len(rows)-1]
-	summary := say.Format("node {} stays at index {} while a quorum commits up to {}",
+	summary := say.Format("the leader's match index for node {} stays at {} while a quorum commits up to {}",
 		say.ID(n), sayIndex(last, s.Commit), sayIndex(l.Proof(s.To-1), s.Last))
 	var found []cause
 	if last.Event().Progress.State == model.Snapshot {

@@ -30,7 +30,7 @@ var NoResponse = &Rule{
 	},
 	Stalls: NoLeader | UnstableLeaders | StuckWrite, Point: catalogue.NoResponse,
 	InLogs: &LogTest{Explains: Answered, Needs: stage.Sends | stage.Receipts, Find: forEachLink(findUnansweredAppends),
-		Says:   "{Node} received AppendEntries from {sender} again and again, and sent no response",
+		Says:   "{Node} received AppendEntries{which} from {sender} again and again, and sent no response",
 		Step:   "In the AppendEntries handler, look for a return or an exception before the reply, and for a wait on a lock, a channel or a save",
 		Covers: []string{causes.AnswerNotSent, causes.StepError}},
 }
@@ -63,6 +63,10 @@ func findUnansweredAppends(k *link) *Finding {
 	}
 
 	values := say.Values{"sender": say.Node(k.Reign.Leader)}
+	values["which"] = say.Words("")
+	if len(replies) > 0 && unanswered.Any((*recent.Line).HasEntries) { // it responds to heartbeats
+		values["which"] = say.Words(" with entries")
+	}
 	return blame(unanswered[0], len(unanswered), values, mark(unanswered[0], "no reply follows"), mark(unanswered.Last(), "nor here")).
 		in(AppendPart, HangPart).given(unsent)
 }

@@ -222,8 +222,12 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 
 	committed, by := recent.Committed(run.Of(model.Committed))
 	if s.Facts.Has(stage.Applies) && by != nil && by.At > last.At-s.Grace && committed > run.Of(model.Applied).Highest(recent.IndexOf) {
-		f.Values["after"], f.Site = say.Words(" after a commit that was never applied"), by
-		f.Lines = slices.Insert(f.Lines, 1, mark(by, `no "applied" follows`))
+		var after, caption say.Phrase = " after a commit that was never applied", `no "applied" follows`
+		if len(run.After(by).Of(model.Applied)) > 0 {
+			after, caption = " after a commit that was not applied in full", `"applied" stops before this index`
+		}
+		f.Values["after"], f.Site = say.Words(after), by
+		f.Lines = slices.Insert(f.Lines, 1, mark(by, caption))
 		return f.in(HangPart, ApplyPart)
 	}
 	if s.HasReadyLoop {

@@ -264,7 +264,7 @@ func (c *incident) DescribeCause(x *Explanation) model.Cause {
 			if d := time.Duration(last.End - first.At); c.HasStamps && d >= 10*time.Millisecond {
 				span = say.Period(d)
 			}
-			text += say.Format(" ({}[[ in {}]])", say.CountOf(n, "line"), span)
+			text += say.Format(" ({}[[ in {}]] from here)", say.CountOf(n, "line"), span)
 		}
 		if len(out.Evidence) < 6 {
 			out.Evidence = check.AddQuotes(out.Evidence, c.Quote(first, text))
