@@ -42,8 +42,10 @@ func fixed(value any) Value { return Value{render: func() any { return value }} 
 // Words returns one of the wordings of a rule.
 func Words(p Phrase) Value { return fixed(string(p)) }
 
-// Node returns "node 2".
-func Node(namer model.Namer, id model.NodeID) Value { return Nodes(namer, []model.NodeID{id}) }
+// Node returns "node 2", or "the log" for the lines that name no node.
+func Node(namer model.Namer, id model.NodeID) Value {
+	return Value{render: func() any { return phrase.NodeID(namer, id) }}
+}
 
 // Nodes returns "nodes 2 and 3".
 func Nodes(namer model.Namer, ids []model.NodeID) Value {
