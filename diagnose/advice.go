@@ -15,7 +15,8 @@ import (
 
 // annotate returns the footnotes of the answer that a report shows: the packs' note on the first quoted line, the known bugs that match
 // any of quotes, and an unrecognised error that did not decide the answer.
-func (l *Logs) annotate(r *model.Report, a *model.Answer, g *model.Group, quotes []*model.Quote, formats *parser.Described) *answer.Footnotes {
+func (l *Logs) annotate(r *model.Report, a *model.Answer, g *model.Group, quotes []*model.Quote,
+	formats *parser.Described) *answer.Footnotes {
 	notes := &answer.Footnotes{Proof: l.completeFatalRecords(a.Proof), UnknownError: a.UnknownError}
 	if len(a.Deviations) == 0 { // a deviation has its own location
 		notes.Proof = l.addLinesBelow(notes.Proof)

@@ -344,7 +344,8 @@ func (r *Result) addNotes(s *source, in model.Input) {
 		case s.written().IsZero():
 			r.addRoutineNote("%s has no year in its timestamps; %d was assumed", s.name, stamp.UnknownYear)
 		default:
-			r.addRoutineNote("%s has incomplete dates; the missing part was taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
+			r.addRoutineNote("%s has incomplete dates; the missing part was taken from the file's time, %s",
+				s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
 

@@ -74,7 +74,8 @@ func (s *Source) OfListed(g *model.Group, x *model.Incident) *model.Answer {
 	if x.Cause == nil {
 		return s.of(g, model.Findings{Symptom: symptom})
 	}
-	return s.of(g, model.Findings{Symptom: symptom, Cause: &model.CauseFinding{Finding: model.Finding{Rule: *x.Cause}, Certainty: x.Certainty}})
+	cause := &model.CauseFinding{Finding: model.Finding{Rule: *x.Cause}, Certainty: x.Certainty}
+	return s.of(g, model.Findings{Symptom: symptom, Cause: cause})
 }
 
 func (s *Source) of(g *model.Group, found model.Findings) *model.Answer {

@@ -47,8 +47,9 @@ func withRestore(steps []model.AnswerStep, system model.System) []model.AnswerSt
 	if at < 0 {
 		return steps
 	}
-	return slices.Insert(slices.Clone(steps), at, answer.RemedySteps(&model.Remedy{When: "no other member has intact data", Action: "restore the cluster",
-		Steps: []model.RemedyStep{{Does: "print the procedures", Run: "raftdiag explain restore --system " + string(system), ReadOnly: true}}})...)
+	return slices.Insert(slices.Clone(steps), at, answer.RemedySteps(&model.Remedy{When: "no other member has intact data",
+		Action: "restore the cluster",
+		Steps:  []model.RemedyStep{{Does: "print the procedures", Run: "raftdiag explain restore --system " + string(system), ReadOnly: true}}})...)
 }
 
 // joinQuotes returns the text of some log lines, including the errors that were cut from them.

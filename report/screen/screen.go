@@ -54,7 +54,7 @@ type Screen struct {
 
 	// These belong to the full report only.
 	AllMembers *Table         `json:"all_members,omitempty"` // the member table, if the first screen does without it
-	Further    string         `json:"-"`                     // the command that has given its place in More to the one that repeats the failure
+	Further    string         `json:"-"`                     // the command whose place in More goes to the one that repeats the failure
 	Incidents  *IncidentTable `json:"incidents,omitempty"`
 	Latency    *LatencyTable  `json:"latency,omitempty"`
 	Details    []Note         `json:"details"`

@@ -117,7 +117,8 @@ func TestStressHeadline(t *testing.T) {
 		"a risk":                      {outcome: model.StressBreach, group: model.Group{Violations: risk}, want: headline},
 	} {
 		run := newStaging(c.outcome).run
-		if run.Lacking = c.lacking; c.lacking != "" {
+		run.Lacking = c.lacking
+		if c.lacking != "" {
 			run.Failing = []string{c.lacking}
 		}
 		c.group.Stress, c.group.Verdict = run, c.outcome.Verdict()

@@ -37,7 +37,8 @@ func checkComplete(t *testing.T, claim *check.Claim) {
 	t.Helper()
 	s := claim.Symptom
 	lacksLines := len(s.Lines) == 0 && s.State != model.Fine
-	if s.Basis == "" || s.Scope == "" || s.Certainty == "" || s.Summary == "" || lacksLines {
+	isUnrated := s.Basis == "" || s.Scope == "" || s.Certainty == ""
+	if isUnrated || s.Summary == "" || lacksLines {
 		t.Errorf("incomplete symptom: %+v", s)
 	}
 

@@ -113,7 +113,8 @@ func (s sourceFile) isPromotedFrom(x *ast.SelectorExpr, names []string) bool {
 			t = pointer.Elem()
 		}
 		field := t.Underlying().(*types.Struct).Field(i)
-		if t = field.Type(); slices.Contains(names, field.Name()) && strings.Contains(t.String(), modelPath+".") {
+		t = field.Type()
+		if slices.Contains(names, field.Name()) && strings.Contains(t.String(), modelPath+".") {
 			return true
 		}
 	}

@@ -53,7 +53,7 @@ func (d *overdue) restOn(proof timeline.AbsenceProof, what clause) *overdue {
 	d.outcome, d.point, d.says = model.WriteNotShown, nil, newClause("no line shows ").followedBy(what)
 	if exit.OK() {
 		d.says, d.exited = d.says.followedBy(newClause(", but {} first", say.Interruption(exit))), exit.Lane
-		d.lines = append(d.lines, mark{exit.Proof, fill("{}", say.Interruption(exit))})
+		d.lines = append(d.lines, mark{exit.Proof, say.Format("{}", say.Interruption(exit))})
 		d.step = "read the quoted line, and the lines after it"
 	}
 	return d

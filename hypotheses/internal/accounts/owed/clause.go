@@ -25,13 +25,7 @@ func (c clause) followedBy(next clause) clause {
 
 // about returns the clause in words, for some nodes.
 func (c clause) about(namer model.Namer, nodes []model.NodeID) string {
-	return fill(say.Phrase(rule.Facts{Nodes: formatIDs(namer, nodes)}.Fill(string(c.template))), c.values...)
-}
-
-// fill returns a template with its values, or the empty string if one is missing.
-func fill(template say.Phrase, values ...say.Value) string {
-	text, _ := say.Clause(template, values...).Text()
-	return text
+	return say.Format(say.Phrase(rule.Facts{Nodes: formatIDs(namer, nodes)}.Fill(string(c.template))), c.values...)
 }
 
 // countOf returns a number with the noun that fits it.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -292,7 +293,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) (d *mo
 
 	// A count of lines is that of the kept ones. One with a total is of voters.
 	if _, isTally := values["count"].(int); isTally && values["total"] == nil && s.Since < s.KeptSince {
-		values["count"] = fill("at least {}", f.Values["count"])
+		values["count"] = say.Format("at least {}", f.Values["count"])
 	}
 
 	worded, facts := r.ForLogs(s, f), rule.Facts{Library: s.Library, Nodes: names, Values: values}

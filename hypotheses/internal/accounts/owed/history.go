@@ -57,7 +57,7 @@ func (j *Judge) ExplainRun() *model.Explanation {
 
 	switch w := j.writes; {
 	case run.Acknowledged == 0 && w.Stage == model.ToCommit && w.Succeeded > 0:
-		x.History = fill("{} committed, and no client saw a success.", countOf(w.Succeeded, "write", "writes"))
+		x.History = say.Format("{} committed, and no client saw a success.", countOf(w.Succeeded, "write", "writes"))
 	case run.Outcome == model.StressNoWrites && len(run.Successes) > 0:
 		j.addUnseenSuccesses(x)
 	case run.Outcome == model.StressBehind:
@@ -87,7 +87,7 @@ func (j *Judge) addUnseenSuccesses(x *model.Explanation) {
 			continue
 		}
 
-		x.History = fill("Node {} logged {} proposals as done in that time.", say.ID(j, lane.Node), say.Count(len(done)))
+		x.History = say.Format("Node {} logged {} proposals as done in that time.", say.ID(j, lane.Node), say.Count(len(done)))
 		x.HistoryLines = j.quote([]mark{{done[len(done)-1], "no client saw a success"}})
 		x.NextStep = "Follow a write from the quoted statement to its client, and find where the reply waits or is lost."
 		return
@@ -101,7 +101,7 @@ func (j *Judge) addRemovals(x *model.Explanation) {
 		return
 	}
 
-	x.History = fill("The cluster has removed {} from its members.", say.Nodes(j, removed))
+	x.History = say.Format("The cluster has removed {} from its members.", say.Nodes(j, removed))
 	x.HistoryLines = j.quote([]mark{{j.config.At, "the final voters"}})
 	x.NextStep = "Find the code that removes a member, such as after failed calls. A node that returns must stay one, or be added again."
 }
@@ -150,7 +150,7 @@ func findLastRight(lane *timeline.Lane, end int, most model.Index) (since string
 	if highest == 0 {
 		return "", from
 	}
-	return fill("since it first applied entry {}", say.Index(lane.Proof(from), int64(highest))), from
+	return say.Format("since it first applied entry {}", say.Index(lane.Proof(from), int64(highest))), from
 }
 
 // addHistory adds a sentence and its lines for the events of a lane in [from, to), if there are any.
@@ -170,7 +170,7 @@ func (j *Judge) addHistory(x *model.Explanation, lane *timeline.Lane, from, to i
 		if m.count > 1 {
 			m.says = say.Clause("{} (the first of {})", m.says, say.Count(m.count))
 		}
-		clauses, lines = append(clauses, fill("{}", m.says)), append(lines, mark{m.Proof, ""})
+		clauses, lines = append(clauses, say.Format("{}", m.says)), append(lines, mark{m.Proof, ""})
 	}
 
 	if first, last := lane.Position(from), lane.Position(to-1); first.Source == last.Source {
@@ -184,9 +184,9 @@ func (j *Judge) addHistory(x *model.Explanation, lane *timeline.Lane, from, to i
 	}
 
 	node, events := say.ID(j, lane.Node), say.Words(say.Phrase(phrase.List(clauses)))
-	sentence := fill("Node {} {}.", node, events)
+	sentence := say.Format("Node {} {}.", node, events)
 	if since != "" {
-		sentence = fill("History of node {} {}: it {}.", node, say.Words(say.Phrase(since)), events)
+		sentence = say.Format("History of node {} {}: it {}.", node, say.Words(say.Phrase(since)), events)
 	}
 	if x.History != "" {
 		x.History += " "

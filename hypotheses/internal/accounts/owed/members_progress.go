@@ -82,7 +82,7 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 			first = l.Proof(ten.Begin)
 		}
 		return &overdue{owed: owed, says: newClause(says),
-			lines: []mark{{first, fill("node {} does not follow from here on", say.ID(j, f.Node))}, last}}
+			lines: []mark{{first, say.Format("node {} does not follow from here on", say.ID(j, f.Node))}, last}}
 	}
 
 	// Some programs log commits only on the leader, so it takes more than a missing line.
@@ -139,7 +139,7 @@ func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 		shown := peer.Reaches(peer.AppliedAt, applied+1)
 		if shown.OK() && shown.Event().Kind == model.Applied && shown.Event().Index <= committed.Event().Commit && !leadsAt(shown) {
 			d := &overdue{owed: model.OwedApply, says: newClause("{node} {does|do} not apply committed entries"), step: adviseOnApply(f),
-				lines: []mark{{committed, "not applied"}, {shown, fill("node {} applies it", say.ID(j, peer.Node))}}}
+				lines: []mark{{committed, "not applied"}, {shown, say.Format("node {} applies it", say.ID(j, peer.Node))}}}
 			return d.restOn(j.proveAfter(committed, f, int(committed.Event().Commit-applied), model.Applied), newClause(unapplied))
 		}
 	}

@@ -123,9 +123,9 @@ func stopsWrites(s *rules.Symptom, n model.NodeID) bool {
 func (e *ownError) advise(s *rules.Symptom) string {
 	node := say.ID(s, e.node)
 	if s.IsOnLibrary {
-		return fill("Find where the quoted error arises on node {}. If the library logs it, look at what your code returns to it.", node)
+		return say.Format("Find where the quoted error arises on node {}. If the library logs it, look at what your code returns to it.", node)
 	}
-	return fill("Find where the quoted error arises on node {}.", node)
+	return say.Format("Find where the quoted error arises on node {}.", node)
 }
 
 // The ranks of errors, by how much they say.
@@ -374,9 +374,9 @@ func (e *ownError) quoteCounted(caption say.Phrase) model.Quote {
 	q.IsDecisive = true
 	switch {
 	case e.count == 2:
-		q.Says = fill(caption, say.Words("at least twice"))
+		q.Says = say.Format(caption, say.Words("at least twice"))
 	case e.count > 2:
-		q.Says = fill(caption, say.Clause("at least {} times", say.Count(e.count)))
+		q.Says = say.Format(caption, say.Clause("at least {} times", say.Count(e.count)))
 	}
 	return q
 }

@@ -41,7 +41,7 @@ func (j *Judge) findTrailingCommit() *overdue {
 		if committed.I < next.I || rounds > 1 || !j.isAcceptedEarly(l, index, created.I, next.I, rounds+1) {
 			return nil
 		}
-		lines = []mark{{created, fill("entry {}", say.Index(created, int64(index)))}, {next, "the next entry"}, {committed, "only now"}}
+		lines = []mark{{created, say.Format("entry {}", say.Index(created, int64(index)))}, {next, "the next entry"}, {committed, "only now"}}
 	}
 
 	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader}, lines: lines,

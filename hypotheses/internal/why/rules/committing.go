@@ -172,7 +172,8 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 
 	// An append that still carries the old commit index shows it. Otherwise only the missing line does.
 	if next := due.Sent(model.MsgApp).First(); next == nil || next.Commit == recent.Unknown || next.Commit >= index {
-		if f = f.given(s.ProveAbsence(r.Leader, timeline.LineOf(model.Committed), 1, decisive, until)); f == nil {
+		f = f.given(s.ProveAbsence(r.Leader, timeline.LineOf(model.Committed), 1, decisive, until))
+		if f == nil {
 			return nil
 		}
 	}

@@ -113,7 +113,8 @@ func (s *Symptom) blameIdleVoters(first Mark) *Finding {
 
 	f := &Finding{Nodes: s.Voters, Lines: []Mark{first, mark(s.All.Last(), "no node has campaigned")}}
 	for _, n := range s.Voters {
-		if f = f.given(s.proveNoCampaign(n, s.Run(n)[0])); f == nil {
+		f = f.given(s.proveNoCampaign(n, s.Run(n)[0]))
+		if f == nil {
 			return nil
 		}
 	}

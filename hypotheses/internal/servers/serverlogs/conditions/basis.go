@@ -34,7 +34,10 @@ func (v *view) isCauseStated(x candidate, isPast bool) bool {
 	}
 
 	c := x.source
-	return c != nil && len(c.parts) == 0 && (c.isStated() || c.Cause == x.name && c.Certainty == model.Proven)
+	if c == nil || len(c.parts) > 0 {
+		return false
+	}
+	return c.isStated() || c.Cause == x.name && c.Certainty == model.Proven
 }
 
 // isInferred reports whether a cause that no line states goes beyond what the lines show of its nodes.

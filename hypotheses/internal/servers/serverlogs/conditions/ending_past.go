@@ -13,7 +13,8 @@ import (
 // endQuietly returns the ending for logs without an open condition. The patterns may show that an incident persists nonetheless.
 func (v *view) endQuietly() ending {
 	past, f := v.findLastIncident()
-	if failed := v.findFailedRun(); failed != nil && (f == nil || !f.HadOutage && !f.IsOngoing) && (past == nil || !past.isDown()) {
+	isMinor, wasDown := f == nil || !f.HadOutage && !f.IsOngoing, past != nil && past.isDown()
+	if failed := v.findFailedRun(); failed != nil && isMinor && !wasDown {
 		past, f = failed, nil // an outage matters more than later slowness
 	}
 	if past != nil || f != nil {

@@ -16,7 +16,8 @@ func (v *view) endWithoutQuorum() ending {
 	areProvenDown := true
 	for _, m := range v.dead {
 		ends = append(ends, v.findEnd(m))
-		areProvenDown = areProvenDown && v.Table.HasExited(m) && (v.IsTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m))
+		isExitCertain := v.IsTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m)
+		areProvenDown = areProvenDown && v.Table.HasExited(m) && isExitCertain
 	}
 
 	key := "voters-down"

@@ -30,7 +30,8 @@ func (v *view) findSecondFault(worst, root *condition, cause candidate) []model.
 		if !isIndependent || c.Effect == stopped || c.isGuessed {
 			return false
 		}
-		if c.CostsVote && c.peerName != "" && c.peerName != worst.peerName && c.node == root.node && !rootNamesPeers {
+		namesOtherPeer := c.peerName != "" && c.peerName != worst.peerName
+		if c.CostsVote && namesOtherPeer && c.node == root.node && !rootNamesPeers {
 			return true
 		}
 		isProven := c.Certainty == model.Proven && c.Effect != noEffect && v.holds(c)
