@@ -135,7 +135,10 @@ func Term(at timeline.Proof, term int64) Value {
 		return Value{}
 	}
 	return of(at, func(e *model.Event) any {
-		if term == 0 && e.Has(model.NegativeTerm) {
+		// An append of term 0 may follow an empty log, whose term is the one that is -1.
+		own, isLogged := e.Logged(model.HasTerm)
+		isOwnTerm := isLogged && own == term
+		if term == 0 && e.Has(model.NegativeTerm) && !isOwnTerm {
 			return int64(-1)
 		}
 		return term
