@@ -121,18 +121,24 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 	})
 
 	snapshots := l.Sends(c)
-	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
-		len(accepts) > 3*in.patience.Rounds && last.I > accepts[len(accepts)-2].I {
-		summary := say.Format("node {} keeps accepting snapshots, but leader {} sends it no append afterwards", say.ID(in, c.To),
-			say.ID(in, ten.Leader))
-		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []model.NodeID{c.To}, summary,
-			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
-		r.stopMember(timeline.Matched, ten.Leader)
-
-		proof := in.prove(expectUntil(accepts[0], ten.End, timeline.SendLine(model.MsgApp), len(accepts)), timeline.LineOf(model.Sent))
-		return in.restOn(r, proof, say.Format("an append to node {} after its snapshots", say.ID(in, c.To)))
+	last := l.Proof(int(snapshots[len(snapshots)-1]))
+	if ten.Ended != "log end" || len(accepts) <= 3*in.patience.Rounds || last.I <= accepts[len(accepts)-2].I {
+		return nil
 	}
-	return nil
+
+	// The repeated snapshots are logged. Only the clause on the appends rests on a missing line.
+	proof := in.prove(expectUntil(accepts[0], ten.End, timeline.SendLine(model.MsgApp), len(accepts)), timeline.LineOf(model.Sent))
+	says := say.Phrase("node {} keeps accepting snapshots, and leader {} keeps sending them")
+	if proof.OK() {
+		says = "node {} keeps accepting snapshots, but leader {} sends it no append afterwards"
+	}
+
+	summary := say.Format(says, say.ID(in, c.To), say.ID(in, ten.Leader))
+	r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []model.NodeID{c.To}, summary,
+		check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
+	r.stopMember(timeline.Matched, ten.Leader)
+	r.Absence, r.Assumes = proof, proof.Assumes()
+	return one(r)
 }
 
 // findNewerSnapshots returns the snapshots of a tenure on a channel that are newer than all before them.
