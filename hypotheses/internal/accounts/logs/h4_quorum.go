@@ -155,7 +155,7 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 	summary := say.Format("node {} rejects appends {}[[, most recently at index {}]]",
 		say.ID(c, p.Node), say.Times(len(p.Rejects)), say.Field(last, model.HasIndex))
 	out := []cause{{causes.Rejected, who, summary,
-		check.AddQuotes(c.in.quote(first, "the incident's first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
+		check.AddQuotes(c.in.quote(first, "first in the incident"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
 
 	if p.Row.OK() {
 		if r := p.Row.Event(); r.Has(model.HasMatch) && e.Has(model.HasHint) && e.Hint < r.Match {

@@ -41,6 +41,10 @@ func (in *input) findOverdueWork() []*span {
 		return nil
 	}
 
+	if !u.Absence.OK() {
+		return one(in.newUnproven(u.Since, u.Absence, u.Missing, catalogue.Points))
+	}
+
 	fault, isMistake := overdueWork[u.Work]
 	if !isMistake {
 		return one(in.suspectPendingWork(u))

@@ -153,7 +153,7 @@ func (in *input) judgeRejections(r refusal) *span {
 	}
 
 	found := []cause{{causes.Rejected, []model.NodeID{r.follower}, summary,
-		check.AddQuotes(in.quote(r.first, "the incident's first rejection"), in.quote(r.last, "the last rejection")...)}}
+		check.AddQuotes(in.quote(r.first, "first in the incident"), in.quote(r.last, "the last rejection")...)}}
 	if in.findCommitSince(r.first).OK() {
 		degraded := in.newDegraded(r.first, found, summary)
 		degraded.stopMember(timeline.Matched, r.leader)

@@ -130,7 +130,7 @@ func (f *failedTest) findLag(n model.NodeID, write int64) *overdue {
 	if len(rejected.Since(due)) >= repeated && rejected[0].At < due && held == heldBefore {
 		return &overdue{owed: model.OwedMember,
 			says:  newClause("{node} {keeps|keep} rejecting the appends of leader {}", say.ID(f, f.reign.Leader)),
-			lines: []mark{{rejected[0].Reply.Proof, "the incident's first rejection"}, {rejected.Last().Reply.Proof, "the last"}}}
+			lines: []mark{{rejected[0].Reply.Proof, "first in the incident"}, {rejected.Last().Reply.Proof, "the last"}}}
 	}
 
 	// A snapshot brings its entries without a line for them. An index that still rises is catching up.

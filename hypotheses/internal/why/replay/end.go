@@ -44,9 +44,10 @@ type Unfinished struct {
 	Says      string
 	Since     timeline.Proof // when it became due, or last advanced
 	Until     timeline.Proof // the last line that shows time passing
-	IsOverdue bool           // it has outlasted the patience, and is proven not to be done
+	IsOverdue bool           // it has outlasted the patience, and either is proven not to be done or was interrupted
 
 	Absence timeline.AbsenceProof // of the line that would show it done
+	Missing string                // without that proof, what no line shows
 }
 
 // doneLines has the line that shows each kind of waiting work to be done.
@@ -134,7 +135,8 @@ func (x *ending) prove(u *Unfinished) {
 
 	u.Absence = x.ProveAbsence(timeline.Expectation{Line: doneLines[u.Work], Due: u.Since, Log: l, From: u.Since.I, To: l.End().I + 1,
 		Wait: leastWait}, p)
-	u.IsOverdue = u.Absence.OK() && (p.Complete || u.age() >= time.Duration(p.Rounds)*roundWait)
+	hasWaited := p.Complete || u.age() >= time.Duration(p.Rounds)*roundWait
+	u.IsOverdue = hasWaited && (u.Absence.OK() || u.Absence.Interruption().IsError)
 }
 
 // usualLatency returns the median time from appending an entry to committing and applying it, on the slowest node.
@@ -190,7 +192,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 		return nil
 	}
 	return u.sayWait(x, "leader {id} won term {term}, and has appended and sent nothing for at least {took}",
-		"leader {id} won term {term}, and no line shows that it appended or sent anything",
+		"that leader {id} appended or sent anything after it won term {term}",
 		say.Values{"term": say.Term(won, int64(x.tenure.Term))})
 }
 
@@ -200,25 +202,29 @@ func (u *Unfinished) mayBeUnlogged() bool {
 	return isAssumed || u.Absence.Doubt() == timeline.NoStatement
 }
 
-// sayWait is say with one template for work that is proven not to be done, and one for the rest.
-func (u *Unfinished) sayWait(namer model.Namer, proven, unproven string, further say.Values) *Unfinished {
-	if u != nil && u.Absence.OK() {
+// sayWait is say for work that is proven not to be done. For other work, missing completes "no line shows".
+func (u *Unfinished) sayWait(namer model.Namer, proven, missing string, further say.Values) *Unfinished {
+	if u == nil || u.Absence.OK() {
 		return u.say(namer, proven, further)
 	}
-	return u.say(namer, unproven, further)
+
+	u.Missing = u.fill(namer, missing, further)
+	return u.say(namer, "no line shows "+missing, further)
 }
 
 // say sets the summary of u, which may be nil. Besides the further values, the template may have its nodes, its entry and its age.
 func (u *Unfinished) say(namer model.Namer, template string, further say.Values) *Unfinished {
-	if u == nil {
-		return nil
+	if u != nil {
+		u.Says = u.fill(namer, template, further)
 	}
+	return u
+}
 
+func (u *Unfinished) fill(namer model.Namer, template string, further say.Values) string {
 	values := say.Values{"node": say.Nodes(namer, u.Nodes), "id": say.ID(namer, u.Nodes[0]), "index": say.Index(u.Since, int64(u.Index)),
 		"took": say.Elapsed(u.Since, u.Until, u.age())}
 	maps.Copy(values, further)
-	u.Says = say.Wording{Template: template, Nodes: say.NodeNames(namer, u.Nodes...), Values: values}.Clause()
-	return u
+	return say.Wording{Template: template, Nodes: say.NodeNames(namer, u.Nodes...), Values: values}.Clause()
 }
 
 // findUnapplied looks for nodes that have committed a client's entry and do not apply it.
@@ -254,7 +260,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 
 	oldest.Nodes = due[oldest.Index]
 	return oldest.sayWait(x, "entry {index} is committed, but {node} {has|have} not applied it for at least {took}",
-		"entry {index} is committed, but no line shows that {node} applied it", nil)
+		"that {node} applied the committed entry {index}", nil)
 }
 
 // isCommand reports whether a committed entry is a client's. Programs skip other entries without logging an apply.
@@ -290,7 +296,7 @@ func (x *ending) findUncommitted() *Unfinished {
 
 	u := x.waits(Commit, n, i, appended, n.commitAt.Proof, l.Proof(x.tenure.Begin))
 	return u.sayWait(x, "entry {index} of leader {id} has not committed for at least {took}",
-		"no line shows that entry {index} of leader {id} committed", nil)
+		"that entry {index} of leader {id} committed", nil)
 }
 
 // findVacancy looks for a trace that ends without a leader. That is undecidable if a log is missing or the cluster is
@@ -356,7 +362,7 @@ func (x *ending) findProposal() *Unfinished {
 		if dropped < len(waiting) {
 			if u := x.waits(pendingProposal, n, 0, waiting[dropped]); u != nil {
 				return u.sayWait(x, "a proposal on {node} has been neither committed nor rejected for at least {took}",
-					"no line shows that a proposal on {node} was committed or rejected", nil)
+					"that a proposal on {node} was committed or rejected", nil)
 			}
 		}
 	}
@@ -383,12 +389,12 @@ func (x *ending) findStraggler() *Unfinished {
 
 		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
-			const unproven = "{node} responds to leader {leader}, but no line shows that it has the committed entries"
+			const missing = "that {node} has the committed entries, although it responds to leader {leader}"
 			leader := say.Values{"leader": say.ID(x, l.Node)}
 			if match == 0 { // no line shows an entry that it has
-				return u.sayWait(x, "{node} responds to leader {leader}, but has lacked committed entries for at least {took}", unproven, leader)
+				return u.sayWait(x, "{node} responds to leader {leader}, but has lacked committed entries for at least {took}", missing, leader)
 			}
-			return u.sayWait(x, "{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", unproven, leader)
+			return u.sayWait(x, "{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", missing, leader)
 		}
 	}
 	return nil
