@@ -6,6 +6,7 @@ func TestDefuse(t *testing.T) {
 	for line, want := range map[string]string{
 		"  ::error::x":               "  : :error::x",
 		"::add-mask::x":              ": :add-mask::x",
+		"::add mask::x":              ": :add mask::x",
 		"::add::x":                   ": :add::x",
 		"::1%a::error":               ": :1%a::error",
 		":: error::x":                ": : error::x",

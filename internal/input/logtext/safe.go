@@ -137,8 +137,11 @@ func Defuse(line string) string {
 	}
 
 	// An address such as ::1 is the name of no command, and a wrapped quote may begin a row with it.
-	first, _, _ := strings.Cut(trimmed, " ")
-	if address, err := netip.ParseAddr(strings.TrimRight(first, `,;.)]"'`)); err == nil && address.Zone() == "" && !address.IsUnspecified() {
+	// A word such as ::add is an address too, so the row must also lack the colons that end a command.
+	first, rest, _ := strings.Cut(trimmed, " ")
+	address, err := netip.ParseAddr(strings.TrimRight(first, `,;.)]"'`))
+	isAddress := err == nil && address.Zone() == "" && !address.IsUnspecified()
+	if isAddress && !strings.Contains(rest, "::") {
 		return line
 	}
 	return line[:len(line)-len(trimmed)] + ": :" + trimmed[2:]
