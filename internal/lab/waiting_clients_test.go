@@ -31,7 +31,8 @@ func TestClientWaitsForSilentPeer(t *testing.T) {
 			s.serve(1)
 		}
 
-		screen := render(t, analyze(t, "client-waits", s.files()), "screen")
+		// Only their time ties the clients to that peer, and an inferred cause is not on the first screen.
+		screen := render(t, analyze(t, "client-waits", s.files()), "full")
 		if strings.Contains(screen, "acknowledged none after node 3 stopped") != c.isBlamed {
 			t.Errorf("%s: %s", name, screen)
 		}
