@@ -3,10 +3,10 @@ package hypotheses
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -42,16 +42,12 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResult
 
 // judgeMessages judges all lives of a group by their messages and states.
 func judgeMessages(lives []*timeline.Timeline, o check.Options) model.Group {
-	profile := replay.ProfileOf(lives, o)
-	if profile.IsReplayable() {
-		o.Trace = check.PaperTrace
-		o.HidesCommits = !profile.CoversCommits()
-		o.HidesApplies = !profile.CoversApplies()
-	}
+	profile := traced.ProfileOf(lives, o)
+	profile.Apply(&o)
 
 	ev := &decision.Evidence{Options: o}
 	if o.Trace == check.PaperTrace && o.Test.IsFinished() {
-		ev.Paper = replay.Judge(lives, o, nil)
+		ev.Paper = traced.Judge(lives, o, nil)
 		o.Staging = decision.StagingOfPaper(ev.Paper, o)
 	}
 	ev.Logs = logs.Judge(lives, o)
@@ -59,7 +55,10 @@ func judgeMessages(lives []*timeline.Timeline, o check.Options) model.Group {
 	// Without a failed test, only a stuck write says what there is to explain.
 	if o.Trace == check.PaperTrace && ev.Paper == nil {
 		_, e := answer.MainFinding(&model.Group{Episodes: ev.Logs.Episodes, Violations: ev.Logs.Violations, Ledgers: ev.Logs.Ledgers})
-		ev.Paper = replay.Judge(lives, o, where.OngoingPoint(e))
+		if where.OngoingPoint(e) == nil {
+			e = nil
+		}
+		ev.Paper = traced.Judge(lives, o, e)
 	}
 
 	g := decision.Combine(ev)

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -42,30 +42,24 @@ func ProbeRules() []Rule { return describeRules(follow.Rules, model.UnknownSyste
 func Rules() []Rule {
 	var all []*rule.Rule
 	add := func(r *rule.Rule) {
-		if slices.ContainsFunc(all, func(o *rule.Rule) bool { return o.Name == r.Name }) {
-			return
+		if !slices.ContainsFunc(all, func(o *rule.Rule) bool { return o.Name == r.Name }) {
+			all = append(all, r)
 		}
-		last := generic.LastIndex(all, func(o *rule.Rule) bool { return o.Part == r.Part })
-		if last < 0 {
-			last = len(all) - 1
-		}
-		all = slices.Insert(all, last+1, r)
 	}
 
-	for _, r := range rules.Traced {
-		all = append(all, &r.Rule)
+	for _, v := range audit.All {
+		add(v.Rule)
 	}
 	for _, r := range testfail.Rules {
 		add(r)
 	}
 	for _, r := range rules.InOrderOfCause {
-		if !r.InLogs.IsOfWiring {
+		if !r.Check.IsOfWiring {
 			add(r.ForAuthors())
 		}
 	}
-	for _, v := range audit.All {
-		add(v.Rule)
-	}
+
+	slices.SortStableFunc(all, func(a, b *rule.Rule) int { return rules.CompareParts(a.Part, b.Part) })
 	return describeRules(all, model.UnknownSystem)
 }
 
@@ -116,7 +110,7 @@ type LogRule struct {
 // LogRules lists the rules that logs can show, in the order in which they are tested.
 func LogRules() (list []LogRule) {
 	for _, r := range rules.InOrderOfCause {
-		test := r.InLogs
+		test := r.Check
 		list = append(list, LogRule{Name: r.Name, Part: string(r.ForAuthors().Part), Needs: test.Needs.List(),
 			IsOfLibrary: test.OnLibrary != ""})
 	}
@@ -137,8 +131,7 @@ func UntestedInvariants(logged []string) (list []model.UntestedInvariant) {
 
 // IsTracedRule reports whether the trace of a hand-written Raft, or its test's output, is checked against a rule of [Rules].
 func IsTracedRule(name string) bool {
-	return slices.ContainsFunc(rules.Traced, func(r *rules.Rule) bool { return r.Name == name }) ||
-		slices.ContainsFunc(testfail.Rules, func(r *rule.Rule) bool { return r.Name == name })
+	return traced.HasRule(name) || slices.ContainsFunc(testfail.Rules, func(r *rule.Rule) bool { return r.Name == name })
 }
 
 func describeRules(list []*rule.Rule, library model.System) (described []Rule) {

@@ -2,8 +2,9 @@ package hypotheses
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -18,8 +19,8 @@ func WaitingWrite(g *model.Group, lives []*timeline.Timeline, o Options) *model.
 	}
 
 	checks, last := o.forChecks(), lives[len(lives)-1]
-	profile := replay.ProfileOf(lives, checks)
-	hidesCommits := profile.IsReplayable() && !profile.CoversCommits()
+	profile := traced.ProfileOf(lives, checks)
+	hidesCommits := profile.Hidden.Has(stage.Commits)
 	return where.End{Group: g, Timeline: last, Patience: logs.Patience(last, checks), HidesCommits: hidesCommits}.Waiting()
 }
 

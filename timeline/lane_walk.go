@@ -560,6 +560,12 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 			w.noteTerm(i, term)
 		}
 
+		// A candidate that hears the leader of its term has lost, which no line states if the log has no roles.
+		isFromPeer := c.To == w.l.Node && c.From != w.l.Node
+		if w.role.Role == model.Candidate && isFromPeer && r.hasTerm(w.role.Term) && w.l.kinds[model.State]+w.l.kinds[model.RoleChanged] == 0 {
+			w.setRole(i, model.Follower, term, c.From)
+		}
+
 		// A follower adopts a heartbeat's commit index unchanged.
 		isCurrentHeartbeat := r.mtype == model.MsgHeartbeat && r.hasTerm(w.role.Term) && c.To == w.l.Node
 		if isCurrentHeartbeat && r.has(model.HasCommit) && !w.l.printsCommit() {

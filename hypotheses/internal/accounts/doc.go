@@ -1,8 +1,10 @@
 // Package accounts has no code. The packages below it detect the incidents in logs with Raft messages. They keep three accounts, of
 // writes, leadership and members. Each returns spans: periods in which something was owed.
 //
-//	logs  the three accounts, the incidents that their spans form, and the explainers of those
-//	owed  the spans that clients' results and members' indexes show, and the choice of the rule that explains a fault
+//	logs        the three accounts, the incidents that their spans form, and the explainers of those
+//	owed        the spans that clients' results and members' indexes show, and the choice of the rule that explains a fault
+//	unfinished  the work that is pending at the end of a library's trace
+//	traced      the choice of the rule that explains the failed test of a traced, hand-written Raft
 //
 // It may import the groups shared, where, why, audit and servers. Of the last, it uses only the member table.
 //

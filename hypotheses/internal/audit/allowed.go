@@ -18,6 +18,8 @@ type allowance struct {
 	allowed     int64    // by the messages that it has not rejected, and by its earlier processes
 	excess      sighting // a commit above that, which an open append may still allow
 	unannounced int      // commits above all that it has received
+
+	justified int64 // the highest index that an accepted request both reaches and announces as committed
 }
 
 // inheritAllowance lets a process commit what its predecessor may have stored as its commit index.
@@ -49,6 +51,7 @@ func (n *node) checkExcess(reply *line, o *openAppends) {
 	o.mayHavePassed = o.mayHavePassed || !reply.Reject || reply.term() > o.leastTerm
 	if o.mayHavePassed {
 		n.allowed = max(n.allowed, o.announced.value)
+		n.justified = max(n.justified, o.carried.mostCommit)
 	}
 
 	excess := n.excess
@@ -94,4 +97,29 @@ func (n *node) showsEachAllowance(commit sighting, reply *line) bool {
 	}
 	isInLog := commit.value-n.commitSlack() <= n.mostLast
 	return isInLog && n.showsEachCommit() && n.accuses(reply.at) && n.isPaired(reply.at)
+}
+
+// checkJustified reads a follower's commit where its log is known. A request justifies only the entries that it reaches. Later ones may
+// be left from an earlier leader, and committing those is harmless only if they happen to be the present leader's too.
+func (n *node) checkJustified(l *line, commit int64) {
+	log, justified := n.lastEntry(), max(n.justified, n.snapshot)
+	if !log.at.OK() || n.reign != nil || n.claimsLead || !n.leader.at.OK() || n.mayBeTold {
+		n.justified = max(justified, commit)
+		return
+	}
+
+	for _, k := range n.links {
+		if o := &k.appends; o.count > 0 && (o.total > 1 || n.mayMatch(o)) {
+			justified = max(justified, k.appends.carried.mostCommit)
+		}
+	}
+	isOfLeader := commit <= log.index && mayEqual(n.lineage.termAt(log, commit), n.lineage.termOnLeader(n.leader.term, commit))
+	if commit <= justified || commit <= n.told.value && isOfLeader {
+		return
+	}
+
+	if noRequest := n.proveComplete(n.Begin, l.at); noRequest.OK() {
+		values := say.Values{"index": say.Index(l.at, commit), "confirmed": say.Index(l.at, justified)}
+		n.report(newBreach(commitUnconfirmed, l.at, n.term.value, values, mark(l.at, "should be at most {confirmed}")).given(noRequest))
+	}
 }

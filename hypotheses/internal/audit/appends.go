@@ -1,10 +1,13 @@
 package audit
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -16,7 +19,13 @@ import (
 //	received message peer=1 type=AppendEntries term=1
 //	sending message  peer=1 type=AppendEntriesReply success=true
 var oldTermAccepted = &invariant{
-	Rule: &rules.OldTermAccepted.Rule, OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
+	Rule: &rule.Rule{
+		Name: "old-term-accepted", Part: rules.AppendPart, Cause: causes.TermMismatch, IsMust: true,
+		Title: "reject a request of an earlier term",
+		Step:  "Reject a request whose term is below currentTerm before changing any state",
+		Paper: "section 5.1",
+	},
+	OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
 	Says: "{node} accepted AppendEntries of term {old} after it had reached term {reached}",
 }
 
@@ -26,16 +35,26 @@ var oldTermAccepted = &invariant{
 //	received message type=AppendEntries prev_log_index=9 commit=8
 //	sending message  type=AppendEntriesReply success=true
 var mismatchAccepted = &invariant{
-	Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts,
-	Says: "{node} accepted an append that does not match its log at index {previous}[[: {log}]]",
+	Rule: &rule.Rule{
+		Name: "mismatch-accepted", Part: rules.AppendPart, IsMust: true,
+		Title: "reject an append that does not match the log",
+		Step:  "Reject AppendEntries, heartbeats included, unless the log has an entry at prevLogIndex with prevLogTerm",
+		Paper: "figure 2, AppendEntries",
+	},
+	Needs: exchanges | stage.AppendTerms | stage.Starts,
+	Says:  "{node} accepted an append that does not match its log at index {previous}[[: {log}]]",
 }
 
 // A follower is what a process's lines show of its Raft log.
 type follower struct {
 	held   entry // the highest index that it has accepted, and the term of that leader
 	agreed entry // the first previous entry of the highest term that it has accepted from that leader
-	stored entry // the end of its log by an Appended event
+	stored entry // the end of its log, by the newest line that shows it
 	tail   tail
+
+	replaced   indexRange // the entries that a traced append has last had to replace
+	replacedAt timeline.Proof
+	hasUnsaved bool // it has accepted entries since that line, and only a save would show them
 
 	shortened sighting // the end of the newest accepted append that ends before held
 
@@ -94,6 +113,9 @@ type request struct {
 	usedTerm sighting
 	mostLast sighting
 	tail     tail
+	log      entry // see [node.lastEntry]
+
+	ownCommit int64
 }
 
 // isBlank reports whether the line has only zeros, whatever index the program counts from.
@@ -123,7 +145,7 @@ func (n *node) follow(l *line, k *link) {
 	if o.count == 0 {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
 		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0,
-			max(n.term.value, n.ownTerm), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
+			max(n.term.value, n.ownTerm), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail, n.lastEntry(), n.committed.value}
 		o.announced, o.mayHavePassed, o.carried = sighting{}, false, carriedEntries{}
 	}
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
@@ -141,6 +163,7 @@ func (n *node) follow(l *line, k *link) {
 		n.forgetLog()
 		n.told.raise(end, l.at)
 		n.snapshot = max(n.snapshot, end)
+		n.noteOffer(max(l.index(), int64(l.Snapshot)))
 	}
 	n.allowChange(l, end)
 }
@@ -205,12 +228,17 @@ func (n *node) answerAppend(l *line, k *link) {
 	case l.succeeds():
 		if isSingle {
 			n.checkMatch(l, o)
+			n.checkResultingLog(l, o)
 			n.confirmRetraction(&o.first)
+		}
+		if o.total == 1 && !isSingle {
+			n.checkInstalled(&o.first)
 		}
 		n.hold(l, o, isSingle)
 		n.confirmOlderEntry(l, o)
 	case l.Reject && isSingle:
 		n.checkRetraction(l, &o.first)
+		n.checkResultingLog(l, o)
 		n.checkUnconfirmed(l.at, o.first.previous+1, o.first.commit)
 	}
 }
@@ -244,6 +272,8 @@ func (n *node) hold(l *line, o *openAppends, isSingle bool) {
 // leastLog returns an entry that the node's log certainly has, the most up to date one. Its term is a lower bound.
 func (n *node) leastLog() entry {
 	switch {
+	case n.stored.at.OK() && n.stored.index == 0:
+		return entry{}
 	case n.stored.at.OK():
 		return n.stored
 	case n.lane.Shows(model.Ready) > 0 || !n.showsReceivedAppends: // a library compares with its storage, which may lag
@@ -314,24 +344,60 @@ func (n *node) checkOldTerm(reply *line, q *request) {
 // checkMatch checks the accept of a single append against the log that it found.
 func (n *node) checkMatch(reply *line, o *openAppends) {
 	q := &o.first
-	isBeyond := q.previous > q.mostLast.value+1 && n.mostLast <= o.mostEnd // one of the two may be a length
-	isInTail := q.tail.at.OK() && q.tail.first <= q.previous && q.previous <= q.tail.index
-	if !isBeyond && (!isInTail || q.logTerm <= q.tail.term) {
+	end, other := n.findMismatch(o)
+	if !end.at.OK() && !other.at.OK() {
 		return
 	}
 
 	// A snapshot without a line may have brought any committed entry.
-	mayHaveSnapshot := !n.showsSnapshots && q.previous <= orUnbounded(q.commit)
+	mayHaveSnapshot := !n.showsSnapshots && q.previous <= orUnbounded(q.commit) || n.hasEachStep && q.previous <= n.snapshot
 	isDisclaimed := reply.index() != unknown && reply.index() < q.previous
-	mayBeCompacted := q.previous <= n.committed.value && !isBeyond
+
+	// A statement may be logged after the commit that precedes it.
+	committed := n.committed.value
+	if n.hasEachStep {
+		committed = q.ownCommit
+	}
+	mayBeCompacted := q.previous <= committed && other.at.OK()
 	if mayHaveSnapshot || isDisclaimed || mayBeCompacted || !n.isCertain(reply.at) {
 		return
 	}
 
-	log, shown := say.Clause("its log ends at index {} at most", q.mostLast.asIndex()), q.mostLast.at
-	if !isBeyond {
-		log, shown = say.Clause("its entry {} is of term {}", say.Index(q.at, q.previous), q.tail.asTerm()), q.tail.at
+	log, shown := say.Clause("its log ends at index {} at most", end.asIndex()), end.at
+	if other.at.OK() {
+		log, shown = say.Clause("its entry {} is of term {}", say.Index(q.at, q.previous), other.asTerm()), other.at
 	}
 	n.blame(mismatchAccepted, reply.at, q.term, say.Values{"previous": say.Index(q.at, q.previous), "log": log},
 		mark(shown, "{log}"), mark(q.at, ""), mark(reply.at, "should be rejected"))
+}
+
+func (n *node) mayMatch(o *openAppends) bool {
+	end, other := n.findMismatch(o)
+	return !end.at.OK() && !other.at.OK() || o.first.previous <= max(n.snapshot, o.first.ownCommit)
+}
+
+// findMismatch returns the end of a log that stops short of the first open append, or else the entry of another term at which that
+// append starts. Both are zero if the log may match.
+func (n *node) findMismatch(o *openAppends) (end sighting, other entry) {
+	q := &o.first
+	if q.log.at.OK() {
+		// A leader that misstates the term of an entry which both have does no harm.
+		own := n.lineage.termAt(q.log, q.previous)
+		switch isOther := !mayEqual(own, q.logTerm) && !mayEqual(own, n.lineage.termOnLeader(q.term, q.previous)); {
+		case q.previous > q.log.index:
+			return sighting{q.log.index, q.log.at}, entry{}
+		case isOther:
+			return sighting{}, entry{own, q.previous, q.log.at}
+		}
+		return sighting{}, entry{}
+	}
+
+	isInTail := q.tail.at.OK() && q.tail.first <= q.previous && q.previous <= q.tail.index
+	switch {
+	case q.previous > q.mostLast.value+1 && n.mostLast <= o.mostEnd: // one of the two may be a length
+		return sighting{q.mostLast.value, cmp.Or(q.mostLast.at, q.at)}, entry{}
+	case isInTail && q.logTerm > q.tail.term:
+		return sighting{}, q.tail.entry
+	}
+	return sighting{}, entry{}
 }

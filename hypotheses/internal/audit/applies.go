@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -17,7 +18,13 @@ import (
 //	received message type=AppendEntries commit=0
 //	committed        commit=0
 var commitLowered = &invariant{
-	Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts,
+	Rule: &rule.Rule{
+		Name: "commit-lowered", Part: rules.AppendPart, Cause: causes.CommitRegressed, IsMust: true,
+		Title: "never lower the commit index",
+		Step:  "Assign commitIndex only if the new value is greater",
+		Paper: "figure 2, volatile state",
+	},
+	OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts,
 	Says: "{node} lowered its commit index from {from} to {to}",
 }
 
@@ -27,7 +34,14 @@ var commitLowered = &invariant{
 //	committed        commit=17
 //	received message type=AppendEntries term=3 prev_log_index=16 entries=1 commit=17
 var commitUnconfirmed = &invariant{
-	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
+	Rule: &rule.Rule{
+		Name: "commit-unconfirmed", Part: rules.AppendPart, IsMust: true,
+		Title: "commit at most what the leader confirmed",
+		Step: "On a follower, set commitIndex to min(leaderCommit, index of the last new entry), " +
+			"and only after the consistency check passes",
+		Paper: "figure 2, AppendEntries",
+	},
+	OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
 	Says: "{node} committed entry {index}, but a leader had confirmed its log only up to {confirmed}",
 }
 
@@ -36,7 +50,13 @@ var commitUnconfirmed = &invariant{
 //	received message type=AppendEntries term=2 prev_log_index=6 entries=1     which it accepts; the leader proposed entry 7 in term 2
 //	applied          index=7 entry_term=1
 var conflictKept = &invariant{
-	Rule: &rules.ConflictKept.Rule, Needs: exchanges | stage.NewEntries | stage.AppliedTerms,
+	Rule: &rule.Rule{
+		Name: "conflict-kept", Part: rules.AppendPart, IsMust: true,
+		Title: "replace conflicting entries",
+		Step:  "If an entry has the same index as a new one and another term, delete it and all that follow",
+		Paper: "figure 2, AppendEntries",
+	},
+	Needs:     exchanges | stage.NewEntries | stage.AppliedTerms,
 	OnLibrary: "When the library hands over entries at indexes that are already stored, replace the stored ones",
 	Says:      "{node} accepted entry {index} of term {term}, but kept and applied its own of term {old}",
 }
@@ -46,7 +66,13 @@ var conflictKept = &invariant{
 //	received message type=AppendEntries prev_log_index=6 entries=1 commit=6
 //	applied          index=7
 var applyUncommitted = &invariant{
-	Rule: &rules.ApplyUncommitted.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
+	Rule: &rule.Rule{
+		Name: "apply-uncommitted", Part: rules.ApplyPart, Cause: causes.AppliedAhead, IsMust: true,
+		Title: "apply only committed entries",
+		Step:  "Apply entries only up to commitIndex",
+		Paper: "figure 2, rules for all servers",
+	},
+	OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
 	OnLibrary: checkApply,
 	Says:      "{node} applied entry {index} when its leader had announced commit index {commit}",
 }
@@ -67,14 +93,19 @@ var applyStuck = &invariant{
 	Says: applyAgain.Says,
 }
 
-// applyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
-// which show no starts; with the statements it is [applyAgain].
+// applyOutOfOrder is broken where a node that logs each entry skips some, and applies them later. It is for traces, and for
+// debug prints, which show no starts. With the statements it is [applyAgain].
 //
 //	applied index=4
 //	applied index=9
 //	applied index=5
 var applyOutOfOrder = &invariant{
-	Rule:     &rules.ApplyOutOfOrder.Rule,
+	Rule: &rule.Rule{
+		Name: "apply-out-of-order", Part: rules.ApplyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
+		Title: "apply in order",
+		Step:  "Apply entries and snapshots from one goroutine, in the order of the log",
+		Paper: "figure 2, rules for all servers",
+	},
 	Severity: Unsafe, Violation: causes.AppliedOutOfOrder, SuitsAnyLog: true, OnLibrary: checkApply,
 	Says: "{node} applied entry {ahead} before entry {index}",
 }
@@ -100,6 +131,46 @@ func (n *node) isComparable(earlier sighting, l *line) bool {
 	return isOfSameFile && n.showsStarts && l.at.I < n.settled && !mayBeOfPredecessor
 }
 
+// commitEntry reads a commit that states the term of its entry.
+func (n *node) commitEntry(l *line) {
+	if n.options.Hidden.Has(stage.Commits) {
+		return
+	}
+
+	// An unsigned index has wrapped around. A call that an author has placed may also log the initial -1 of a signed one.
+	if l.Has(model.HasIndex) && l.index() == unknown && n.lane.Tracer() == "overlay" {
+		n.blameAs("{node} committed entry {index}, which no log has", commitUnconfirmed, l.at, n.term.value,
+			say.Values{"index": l.field(model.HasIndex)}, mark(l.at, ""))
+	}
+
+	committed := entry{l.term(), l.index(), l.at}
+	n.noteCommittedEntry(committed)
+	n.commitTo(l, committed.index)
+	n.checkLeadersEntry(committed)
+}
+
+// checkLeadersEntry compares an entry that a follower commits with the one that its leader has sent for that index.
+func (n *node) checkLeadersEntry(committed entry) {
+	want := n.lineage.termOnLeader(n.leader.term, committed.index)
+	if n.reign != nil || n.leader.term < n.term.value || committed.term <= 0 || mayEqual(committed.term, want) {
+		return
+	}
+
+	var sent timeline.Proof
+	if o := &n.linkTo(n.leaderID).appends; o.count > 0 && o.carried.previous < committed.index && committed.index <= o.carried.last {
+		sent = o.first.at
+	} else if n.held.term == n.leader.term && committed.index <= n.held.index {
+		sent = n.held.at
+	}
+
+	if sent.OK() {
+		values := say.Values{"index": committed.asIndex(), "old": committed.asTerm(), "term": say.Term(sent, want)}
+		b := newBreach(conflictKept, committed.at, n.leader.term, values, mark(sent, ""), mark(committed.at, "term should be {term}"))
+		b.damage = indexRange{committed.index, committed.index}
+		n.report(b.saying("{node} committed entry {index} with term {old}, where the leader had sent term {term}"))
+	}
+}
+
 func (n *node) commitTo(l *line, commit int64) {
 	if !n.isOwn(commit) {
 		return
@@ -107,13 +178,15 @@ func (n *node) commitTo(l *line, commit int64) {
 
 	// Two threads may log their commits in the wrong order, with no message between them.
 	was := n.committed
-	hasFallen := l.Kind == model.Committed && commit < was.value && n.lastMessage > was.at.I
+	isInOrder := n.hasEachStep || l.Kind == model.Committed && n.lastMessage > was.at.I
+	hasFallen := isInOrder && commit < was.value
 	if hasFallen && n.isComparable(was, l) {
 		n.blame(commitLowered, l.at, n.term.value, say.Values{"from": was.asIndex(), "to": l.field(model.HasCommit)},
 			mark(was.at, ""), mark(l.at, "should be at least {from}"))
 	}
 	n.committed.raise(commit, l.at)
 	n.noteExcess(l, commit)
+	n.checkJustified(l, commit)
 
 	// Without its receipts, nothing shows when a leader has become a follower.
 	switch {
@@ -172,8 +245,11 @@ func (n *node) apply(l *line) {
 	n.noteOlderEntry(l)
 	n.noteLateCommit(l)
 	n.noteReplacedWrite(l)
-	n.checkMisplaced(l, index)
-	n.checkApplyOrder(l, index)
+	if !n.appliesSnapshot(l) {
+		n.noteGap(l, index)
+		n.checkMisplaced(l, index)
+		n.checkApplyOrder(l, index)
+	}
 	n.applied = sighting{index, l.at}
 
 	// The line may precede that of the commit, so only the messages bound it.
@@ -191,7 +267,7 @@ func (n *node) apply(l *line) {
 // showsUncommitted reports whether the log of a leader would show it, had it committed an index by position i. If not, its commit rule
 // may be what is wrong.
 func (n *node) showsUncommitted(index int64, i int) bool {
-	if n.committed.at.OK() {
+	if n.committed.at.OK() || n.options.Traced.Has(stage.Commits) {
 		return true
 	}
 
@@ -272,7 +348,7 @@ func (r *run) checkOlderEntries(g *reign) {
 // checkTold reads an applied index of a follower above each commit index that it has received. A snapshot without a line would be above
 // its log too.
 func (n *node) checkTold(l *line, index int64) {
-	isReceived := n.told.at.OK() && n.mostLast != unbounded && index <= n.mostLast
+	isReceived := (n.told.at.OK() || n.hasEachStep) && n.mostLast != unbounded && index <= n.mostLast
 	isComparable := isReceived && n.held.at.OK() && n.showsEachCommit()
 	if !isComparable || !n.isPaired(n.held.at) {
 		return
@@ -286,7 +362,7 @@ func (n *node) checkTold(l *line, index int64) {
 // showsEachCommit reports whether the node logs the heartbeats, which may be all that carries a commit index. One that is logged as
 // an append full of zeros may carry it too.
 func (n *node) showsEachCommit() bool {
-	if n.lane.Prints(timeline.In, model.MsgHeartbeat) > 0 {
+	if n.hasEachStep || n.lane.Prints(timeline.In, model.MsgHeartbeat) > 0 {
 		return true
 	}
 	return !n.mayUseLibrary() && n.findNumbering().showsEmptyAppends
@@ -300,16 +376,18 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 		n.inOrder, n.skipped = 0, sighting{}
 	case index == was.value+1:
 		n.inOrder++
+	case n.hasEachStep && index > was.value:
+		n.inOrder, n.skipped = 0, was
 	case index > was.value+repeated && n.inOrder >= repeated: // a smaller skip may be two threads that log out of order
 		n.inOrder, n.skipped = 0, was
 	case index > was.value:
 		n.inOrder = 0
-	case wasSkipped && n.shows.IsAllGuessed():
+	case wasSkipped && (n.shows.IsAllGuessed() || n.isOrderExact(was, l)):
 		n.reportSkip(applyOutOfOrder, l, was)
 	case !n.isComparable(was, l), index <= n.snapshot: // an outdated snapshot may be handed over, and then be declined
 	case wasSkipped && index == skipped.value+1:
 		n.reportSkip(applyAgain, l, was)
-	case index < was.value:
+	case index < was.value, n.hasEachStep:
 		n.reportRepeat(applyAgain, l, was)
 	case n.committed.value > index+1:
 		if last, _ := n.lane.AppliedAt(n.End); last == l.Index {
@@ -318,18 +396,25 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 	}
 }
 
+// isOrderExact reports whether two applies of a trace happened in the order of their lines. A call that an author has placed may be late.
+func (n *node) isOrderExact(earlier sighting, l *line) bool {
+	return n.options.Traced.Has(stage.Assignments) || n.hasEachStep && elapsed(n.lane, earlier.at.I, l.at.I) > lateLine
+}
+
 func (n *node) reportSkip(broken *invariant, l *line, ahead sighting) {
 	n.report(Breach{invariant: broken, Nodes: []model.NodeID{n.id}, At: ahead.at, Term: model.Term(n.term.value), isConclusive: true,
 		wording: applyOutOfOrder.Says,
 		values:  say.Values{"last": n.skipped.asIndex(), "ahead": ahead.asIndex(), "index": l.field(model.HasIndex)},
-		Lines: []markedLine{mark(n.skipped.at, "entry {last} is applied"), mark(ahead.at, "then entry {ahead}"),
+		Lines: []MarkedLine{mark(n.skipped.at, "entry {last} is applied"), mark(ahead.at, "then entry {ahead}"),
 			mark(l.at, "and only then entry {index}")}})
 }
 
 func (n *node) reportRepeat(broken *invariant, l *line, was sighting) {
 	b := Breach{invariant: broken, Nodes: []model.NodeID{n.id}, At: l.at, Term: model.Term(max(n.term.value, 0)),
 		values: say.Values{"index": l.field(model.HasIndex), "applied": was.asIndex(), "next": say.Index(was.at, was.value+1)},
-		Lines:  []markedLine{mark(was.at, ""), mark(l.at, "should be {next}")}}
+		Lines:  []MarkedLine{mark(was.at, ""), mark(l.at, "should be {next}")}}
+
+	b.isConclusive = n.hasEachStep
 
 	// An entry that had no line is late, and not repeated.
 	if l.index() == n.lastGap && n.lastGap > 0 && !n.IsOnLibrary {

@@ -23,12 +23,17 @@ type Breach struct {
 	Life  int
 	Says  string // a clause
 	Basis model.Basis
-	Lines []markedLine
+	Lines []MarkedLine
 	Count int // of the occurrences that were seen
+
+	Last timeline.Proof // the line of the newest occurrence
+	Site timeline.Proof // the line that is nearest to the faulty code, if At is not
 
 	wording string // replaces the template of the invariant, if set
 	values  say.Values
 	index   int64 // the entry at which nodes differ, or which a follower has appended itself; 0 for other breaches
+
+	damage indexRange // the entries of its node that any occurrence may have changed, where a trace shows that
 
 	// Advice is the invariant whose parts and step fit these lines, which is mostly its own.
 	Advice *invariant
@@ -49,13 +54,13 @@ type Breach struct {
 	isConclusive      bool // threads that log out of order cannot imitate it, so it need not repeat
 }
 
-// A markedLine is a line with what it shows. Until its breach is reported, Says is a template with the values of that breach.
-type markedLine struct {
+// A MarkedLine is a line with what it shows. Until its breach is reported, Says is a template with the values of that breach.
+type MarkedLine struct {
 	At   timeline.Proof
 	Says string
 }
 
-func mark(at timeline.Proof, says string) markedLine { return markedLine{at, says} }
+func mark(at timeline.Proof, says string) MarkedLine { return MarkedLine{at, says} }
 
 // A Result is the audit of one life of a group.
 type Result struct {
@@ -74,6 +79,9 @@ type Result struct {
 	timeline *timeline.Timeline
 	lastHeld map[model.NodeID]entry // what each node had acknowledged at the end, if another life follows
 	reigns   []*reign               // by term, once all logs are read
+
+	lineage    lineage    // nil unless a trace shows where each log ends
+	logEndKind model.Kind // of the lines that show that
 }
 
 // A run is the state of one audit.
@@ -96,6 +104,9 @@ type run struct {
 	committedTerms map[int64]*committedRange // by the term of the entries
 	commands       map[int64]command         // by index
 	resends        map[logEnd]resend
+	gaps           []gap
+	truncations    []truncation
+	writes         map[int64]bool // the indexes that a trace shows to be proposed
 
 	blankStarts map[timeline.Proof]bool // restarts in term 0 with an empty log
 	hasRestored bool                    // some restart has a term and entries
@@ -118,6 +129,7 @@ type accusation struct {
 func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Result) *Result {
 	r := &run{Result: Result{timeline: t}, options: o, shows: logs}
 	r.surveyLogs()
+	r.lineage = r.findLineage()
 
 	for _, l := range t.Lanes {
 		if l.Len() > 0 && !r.checkSharedID(l) {
@@ -134,6 +146,8 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkForwardedAnswers()
 	r.checkStrayWrites()
 	r.checkCommittedTerms()
+	r.checkGaps()
+	r.checkTruncations()
 	r.checkResends()
 	r.checkReloads()
 	r.checkBlindReplays()
@@ -141,6 +155,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkEmptyRestart(previous)
 	r.checkSuccesses()
 	r.checkFirstLost()
+	r.checkSaves()
 
 	if len(r.Breaches) > 0 {
 		r.IsOnLibrary = r.mayUseLibrary()
@@ -157,7 +172,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	return &result
 }
 
-// RunOnTrace audits logs whose invariants another judge checks. The result has only its LoneLeaders, and among its Suspects what the
+// RunOnTrace audits logs whose invariants are checked elsewhere. The result has only its LoneLeaders, and among its Suspects what the
 // clients of a stress run add, since a trace has no client.
 func RunOnTrace(t *timeline.Timeline, logs *shows.Group, o *check.Options) *Result {
 	r := &run{Result: Result{timeline: t}, options: o, shows: logs}
@@ -173,25 +188,44 @@ func RunOnTrace(t *timeline.Timeline, logs *shows.Group, o *check.Options) *Resu
 
 // report records a breach, or counts it if its nodes have broken that invariant before.
 func (r *run) report(b Breach) {
-	if !r.IsOfProgram && !b.SuitsAnyLog {
+	if !r.IsOfProgram && !b.SuitsAnyLog || b.Needs&r.options.Hidden != 0 {
 		return
 	}
 
 	key := accusation{b.invariant, slices.Min(b.Nodes), slices.Max(b.Nodes)}
-	if first := r.found[key]; first != nil {
+	if first := r.findEarlier(key, &b); first != nil {
 		if b.isConclusive && !first.isConclusive && first.Count < first.least {
 			b.render(r)
 			first.At, first.Says, first.Lines, first.isConclusive = b.At, b.Says, b.Lines, true
 		}
 		first.Count++
+		first.Last, first.damage = b.At, first.damage.join(b.damage)
 		return
 	}
 
+	b.Last = b.At
 	b.Count, b.Life, b.Advice = 1, r.timeline.Life, cmp.Or(b.Advice, b.invariant)
 	b.Basis = cmp.Or(b.Basis, b.invariant.Basis, model.ProvenBasis)
 	b.render(r)
 	put(&r.found, key, &b)
 	r.Breaches = append(r.Breaches, &b)
+}
+
+// findEarlier returns the breach of which b is a repeat, or nil. In a trace, the same rule at another line of code is another mistake.
+func (r *run) findEarlier(key accusation, b *Breach) *Breach {
+	first := r.found[key]
+	if first == nil || !r.hasEachStep {
+		return first
+	}
+
+	site := func(b *Breach) model.Location { return generic.Deref(cmp.Or(b.Site, b.At).Event().Trace.Site) }
+	for _, other := range r.Breaches {
+		isOfSameNodes := slices.Min(other.Nodes) == key.node && slices.Max(other.Nodes) == key.other
+		if other.invariant == b.invariant && isOfSameNodes && site(other).Line == site(b).Line && site(other).File == site(b).File {
+			return other
+		}
+	}
+	return nil
 }
 
 // render puts a breach into words, and adds the lines that its values come from.
@@ -207,7 +241,7 @@ func (b *Breach) render(namer model.Namer) {
 	}
 	b.Says = says
 
-	b.Lines = generic.Filter(b.Lines, func(m markedLine) bool { return m.At.OK() })
+	b.Lines = generic.Filter(b.Lines, func(m MarkedLine) bool { return m.At.OK() })
 	for k := range b.Lines {
 		b.Lines[k].Says, _ = values.Fill(b.Lines[k].Says)
 	}
@@ -221,23 +255,23 @@ const mostLines = 4
 
 // quote adds a line, unless it is missing, or the breach has it already or has no room.
 func (b *Breach) quote(at timeline.Proof, says string) {
-	if at.OK() && len(b.Lines) < mostLines && !slices.ContainsFunc(b.Lines, func(m markedLine) bool { return m.At == at }) {
+	if at.OK() && len(b.Lines) < mostLines && !slices.ContainsFunc(b.Lines, func(m MarkedLine) bool { return m.At == at }) {
 		b.Lines = append(b.Lines, mark(at, says))
 	}
 }
 
 // blame reports a breach of the node that logged at.
-func (r *run) blame(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) {
+func (r *run) blame(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...MarkedLine) {
 	r.report(newBreach(broken, at, term, values, lines...))
 }
 
 // blameAs is blame with another wording than that of the invariant.
-func (r *run) blameAs(wording string, broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) {
+func (r *run) blameAs(wording string, broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...MarkedLine) {
 	r.report(newBreach(broken, at, term, values, lines...).saying(wording))
 }
 
 // newBreach returns a breach of the node that logged at.
-func newBreach(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) Breach {
+func newBreach(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...MarkedLine) Breach {
 	return Breach{invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Lines: lines,
 		values: values}
 }

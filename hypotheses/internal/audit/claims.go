@@ -3,7 +3,6 @@ package audit
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -15,7 +14,7 @@ import (
 //	role changed     role=leader term=3
 //	received message peer=3 type=RequestVoteReply term=3 granted=true
 var earlyLeader = &invariant{
-	Rule: &rules.MinorityLeader.Rule,
+	Rule: minorityLeader.Rule,
 	Says: minorityLeader.Says,
 }
 

@@ -169,6 +169,6 @@ func (r *run) blameLostAnswer(old *reign, replacement entry) {
 	r.blameAs("an acknowledged write was lost: entry {index} was replaced", WriteLost, answer, replacement.term, values,
 		write, replaced, mark(answer, "acknowledged"))
 	r.report(Breach{invariant: replacedAnswer, Basis: model.ProvenBasis, Nodes: []model.NodeID{old.lane.Node}, At: answer,
-		Term: model.Term(replacement.term), Lines: []markedLine{write, replaced, mark(answer, "should fail")}, values: values,
+		Term: model.Term(replacement.term), Lines: []MarkedLine{write, replaced, mark(answer, "should fail")}, values: values,
 		wording: "{node} acknowledged write {index} after it had applied an entry of term {term} in its place"})
 }

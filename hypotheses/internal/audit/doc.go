@@ -3,6 +3,9 @@
 // It reads each node's log once, in that log's own order (node.go), and then compares what the nodes did in each term. It never compares
 // two clocks. Each invariant is one value beside its test, and [All] lists them.
 //
+// Logs and traces share that model and each test. A value that was not logged is unknown, and the model then has only bounds for it.
+// A trace also gives the exact end of each log (lineage.go), and the order of each line and its step.
+//
 // A false breach is worse than a missed one. So a value is compared with the most generous bound that the lines allow, and a missing line
 // counts only where [timeline.Timeline.ProveAbsence] says so (trust.go).
 //
@@ -14,4 +17,5 @@
 //
 // To add an invariant, write its value with its wording beside its test, and give it a place in [All]. The holes of that wording and of the
 // captions are values of package say. Add a case that breaks it, and a similar one that is legal, to internal/lab/testdata/audit.txt.
+// If it needs a tracer, the place for those is accounts/traced/testdata/rules.
 package audit

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -19,7 +20,13 @@ import (
 //	node1.log  sending message peer=3 type=AppendEntries term=4
 //	node2.log  sending message peer=3 type=AppendEntries term=4
 var twoLeaders = &invariant{
-	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
+	Rule: &rule.Rule{
+		Name: causes.TwoLeaders, Part: rules.CampaignPart, Cause: causes.TwoLeaders, IsMust: true, IsUnsafe: true,
+		Title: "elect at most one leader per term",
+		Step:  "Check how votes are counted, and that a node is still the leader of its term when it builds a request",
+		Paper: "figure 3, Election Safety",
+	},
+	IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
 	CausedBy: []*invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
 	Says:     "{node} both lead term {term}",
@@ -30,7 +37,13 @@ var twoLeaders = &invariant{
 //	received message peer=2 type=RequestVoteReply term=3 granted=false
 //	sending message  peer=2 type=AppendEntries term=3
 var minorityLeader = &invariant{
-	Rule: &rules.MinorityLeader.Rule, Needs: stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
+	Rule: &rule.Rule{
+		Name: "leader-without-majority", Part: rules.CampaignPart, IsMust: true, IsUnsafe: true,
+		Title: "lead only with votes from a majority",
+		Step:  "Count only granted votes of the current term, once per voter, and require more than half of all voters",
+		Paper: "figure 2, rules for candidates",
+	},
+	Needs:    stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
 	Says: "{node} acted as the leader of term {term} with {votes} of {voters} votes",
 }
@@ -40,7 +53,14 @@ var minorityLeader = &invariant{
 //	received message peer=2 type=AppendEntriesReply term=5 success=false
 //	sending message  peer=2 type=AppendEntries term=5
 var unelectedLeader = &invariant{
-	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
+	Rule: &rule.Rule{
+		Name: "unelected-leader", Part: rules.StepDownPart, IsMust: true, IsUnsafe: true,
+		Title: "stop leading when the term changes",
+		Step: "Become a follower whenever the term changes, and check the role under the lock before taking a command or building " +
+			"a request",
+		Paper: "figure 2, rules for all servers",
+	},
+	OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
 	Says: "{node} acted as the leader of term {term} without campaigning for it",
 }
@@ -176,7 +196,7 @@ func (r *run) checkLeaders() {
 		nodes := []model.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
 		r.report(Breach{invariant: twoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
 			values: say.Values{"term": say.Term(x.b.at, x.term), "first": say.Node(r, x.a.candidate), "second": say.Node(r, x.b.candidate)},
-			Lines:  []markedLine{mark(x.a.at, "{first} leads term {term}"), mark(x.b.at, "{second} leads term {term}")}})
+			Lines:  []MarkedLine{mark(x.a.at, "{first} leads term {term}"), mark(x.b.at, "{second} leads term {term}")}})
 	}
 }
 
@@ -225,9 +245,12 @@ func (r *run) checkUnelected(g *reign) {
 
 	b := Breach{invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
 		values: say.Values{"term": say.Term(g.firstSend, g.term)},
-		Lines:  []markedLine{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
+		Lines:  []MarkedLine{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
 
 	stepDown, _ := g.lane.Last(model.RoleChanged, g.firstSend.I)
+	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Leader {
+		b.Site = stepDown
+	}
 	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Follower && !r.IsOnLibrary {
 		b.Lines[0] = mark(stepDown, "it steps down")
 		b.step = "Stop the heartbeat timer and the replication tasks on every path that steps down, " +
@@ -282,10 +305,19 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 	} else if noVote := r.proveComplete(c.at.I, g.firstSend); noVote.OK() {
 		values := r.describeVoters(g.firstSend, voters)
 		values["term"], values["votes"] = say.Term(g.firstSend, g.term), say.Count(len(supporters))
-		r.report(newBreach(minorityLeader, g.firstSend, g.term, values,
-			mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first")).given(noVote))
+		b := newBreach(minorityLeader, g.firstSend, g.term, values,
+			mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first"))
+
+		b.Site = c.claim.at
+		if !c.claim.at.OK() && (r.hasEachStep || g.lane.Shows(model.RoleChanged) > 0) {
+			b.Advice = candidateSends
+		}
+		r.report(b.given(noVote))
 	}
 }
+
+// candidateSends is the advice for a [minorityLeader] that has not logged that it leads. Its sender may not check the role.
+var candidateSends = &invariant{Rule: minorityLeader.Rule, OtherPart: rules.SendPart}
 
 // describeVoters returns {voters} and {quorum} for the configuration that is in effect at a line. The judge has counted with fewest, which
 // may be an older one, and which stands in if the node declares none.
@@ -312,7 +344,15 @@ func (r *run) fewestVoters(p timeline.Proof) (fewest []model.NodeID) {
 	if next == 0 {
 		return nil
 	}
-	for _, at := range configs[max(0, next-2):min(next+1, len(configs))] {
+	// A trace shows when a change has committed, from which on the one before it no longer counts.
+	first := max(0, next-2)
+	if r.lineage != nil {
+		if commit, _ := p.Lane.CommitAt(p.I); int64(commit) > r.findLastEntry(p.Lane, configs[next-1].I).index {
+			first = next - 1
+		}
+	}
+
+	for _, at := range configs[first:min(next+1, len(configs))] {
 		c := at.Event().Config
 		if !slices.Contains(c.Voters, p.Lane.Node) {
 			return nil

@@ -34,7 +34,8 @@ const longestRestart = time.Minute
 
 // checkEmptyRestart judges the restart between two lives. No terms or indexes are compared across it.
 func (r *run) checkEmptyRestart(previous *Result) {
-	if previous == nil || !r.isLoose || r.options.Test != model.NoTest {
+	// The caller passes the previous life of a trace only if the test has restarted its nodes one at a time.
+	if previous == nil || !r.hasEachStep && (!r.isLoose || r.options.Test != model.NoTest) {
 		return
 	}
 
@@ -55,12 +56,15 @@ func (r *run) checkEmptyRestart(previous *Result) {
 	}
 
 	b := Breach{invariant: clusterEmptied, At: starts[0], values: say.Values{"index": had.asIndex(), "lost": sayLost(writes)},
-		Lines: []markedLine{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
+		Lines: []MarkedLine{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
 	for _, start := range starts {
 		b.Nodes = append(b.Nodes, start.Lane.Node)
 	}
 
 	switch survivor := r.findSurvivor(); {
+	case r.hasEachStep:
+		r.reportForgottenTerms(previous.timeline, starts)
+		r.reportMajorityLoss(previous, starts, survivor)
 	case survivor.OK() && r.isRestart(previous.timeline, starts):
 		r.reportMajorityLoss(previous, starts, survivor)
 	case !had.at.OK():
@@ -88,8 +92,33 @@ func (r *run) reportMajorityLoss(previous *Result, starts []timeline.Proof, surv
 	for _, start := range starts {
 		if held := previous.lastHeld[start.Lane.Node]; held.at.OK() {
 			r.blameAs("{node} acknowledged entry {index}, but after a restart its log is empty", LogLost, start, unknown,
-				say.Values{"index": held.asIndex(), "survivor": say.Node(r, survivor.Lane.Node)},
+				say.Values{"index": held.asIndex(), "survivor": r.sayNodeOf(survivor)},
 				mark(held.at, "it acknowledged entry {index}"), mark(start, "it starts empty"), mark(survivor, "{survivor} has kept its log"))
+		}
+	}
+}
+
+// sayNodeOf returns the node that has logged a line, which may be missing.
+func (r *run) sayNodeOf(p timeline.Proof) say.Value {
+	if !p.OK() {
+		return say.Value{}
+	}
+	return say.Node(r, p.Lane.Node)
+}
+
+// reportForgottenTerms blames the nodes that start a new life in a lower term than one in which they had responded.
+func (r *run) reportForgottenTerms(before *timeline.Timeline, starts []timeline.Proof) {
+	for _, start := range starts {
+		old := before.Lane(start.Lane.Node)
+		sent, hasSent := old.Last(model.Sent, old.End().I+1)
+		if !hasSent {
+			continue
+		}
+
+		if was, now := lineAt(sent), lineAt(start); now.term() != unknown && now.term() < was.term() {
+			r.blameAs("{node} was in term {promised}, but after a restart its term is {term}", termForgotten, start, now.term(),
+				say.Values{"promised": was.field(model.HasTerm), "term": now.field(model.HasTerm)},
+				mark(sent, "it is in term {promised}"), mark(start, "after a restart its term is {term}"))
 		}
 	}
 }

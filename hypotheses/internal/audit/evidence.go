@@ -38,7 +38,7 @@ func (r *run) addContext() {
 }
 
 // findOlderApply returns the line that applies the entry of the lower term, which should have been replaced, if the terms differ.
-func findOlderApply(lines []markedLine) timeline.Proof {
+func findOlderApply(lines []MarkedLine) timeline.Proof {
 	a, b := lineAt(lines[0].At), lineAt(lines[len(lines)-1].At)
 	switch {
 	case min(a.entryTerm(), b.entryTerm()) == unknown || a.entryTerm() == b.entryTerm():

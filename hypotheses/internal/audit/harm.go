@@ -51,14 +51,21 @@ var leaderIncomplete = &invariant{
 
 // lossCauses are the breaches that let a committed entry be replaced.
 var lossCauses = []*invariant{twoLeaders, minorityLeader, unelectedLeader, staleLogVote, LogLost, termForgotten, minorityCommit,
-	matchOverstated, oldTermCommitted, oldTermAccepted, mismatchAccepted, acceptRetracted, committedTruncated, messageChanged}
+	matchOverstated, oldTermCommitted, oldTermAccepted, mismatchAccepted, acceptRetracted, committedTruncated, messageChanged,
+	needlessTruncation, entriesDuplicated, entriesDropped, logBeyondLeader, wrongLog, logNotSaved}
 
 // committedConflict is broken where an index is committed with two terms:
 //
 //	node1.log  applied index=7 entry_term=2
 //	node2.log  applied index=7 entry_term=3
 var committedConflict = &invariant{
-	Rule: &rules.CommittedConflict.Rule, IsHarm: true, Needs: stage.AppliedTerms,
+	Rule: &rule.Rule{
+		Name: causes.CommittedConflict, Part: rules.CommitPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
+		Title: "commit the same entry everywhere",
+		Step:  "Check the leader's commit rule, the follower's consistency check and its handling of conflicts",
+		Paper: "figure 3, State Machine Safety",
+	},
+	IsHarm: true, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
 	CausedBy: append([]*invariant{logAltered, conflictKept, commitUnconfirmed, applyUncommitted}, lossCauses...),
 	Says:     "entry {index} is committed with term {earlier} on {first} and with term {term} on {second}",
@@ -69,9 +76,15 @@ var committedConflict = &invariant{
 //	node1.log  applied index=7 hash=5c1e
 //	node2.log  applied index=7 hash=90ab
 var commandsDiffer = &invariant{
-	Rule: &rules.CommandsDiffer.Rule, IsHarm: true, Needs: stage.AppliedHashes,
+	Rule: &rule.Rule{
+		Name: "commands-differ", Part: rules.ApplyPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
+		Title: "apply the same command everywhere",
+		Step:  "Check that conflicting entries are replaced, which entry is read for an index, and that requests copy their entries",
+		Paper: "figure 3, State Machine Safety",
+	},
+	IsHarm: true, Needs: stage.AppliedHashes,
 	Severity: Unsafe, Violation: causes.CommittedConflict,
-	CausedBy: append([]*invariant{indexReused, followerAppends, entryMisplaced}, committedConflict.CausedBy...),
+	CausedBy: append([]*invariant{indexReused, followerAppends, entryMisplaced, wrongSnapshot}, committedConflict.CausedBy...),
 	Says:     "{node} applied different commands at index {index}",
 }
 
@@ -93,7 +106,7 @@ func (r *run) adviseOnUnexplainedHarms() {
 			continue
 		}
 
-		i := slices.IndexFunc(b.CausedBy, func(v *invariant) bool { return !facts.Has(v.Needs) })
+		i := slices.IndexFunc(b.CausedBy, func(v *invariant) bool { return !facts.Has(v.Needs) && !v.NeedsTracer() })
 		values := say.Values{"index": say.Field(b.At, model.HasIndex)}
 		if at := lineAt(b.At); i >= 0 && !r.IsOnLibrary {
 			b.Measurement = "To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ facts).List()) + ", and run it again."
@@ -312,7 +325,7 @@ func (r *run) reportConflict(old, later entry) {
 		index: later.index, firstTerm: model.Term(old.term),
 		values: say.Values{"first": say.Node(r, a.Node), "reach": old.asIndex(), "earlier": old.asTerm(),
 			"second": say.Node(r, b.Node), "index": later.asIndex(), "term": later.asTerm()},
-		Lines: []markedLine{mark(old.at, "term {earlier} reaches entry {reach}"), mark(later.at, "committed with term {term}")}}
+		Lines: []MarkedLine{mark(old.at, "term {earlier} reaches entry {reach}"), mark(later.at, "committed with term {term}")}}
 	if later.index < r.committedTerms[old.term].low.value {
 		conflict.wording = "{first} committed entry {reach} of term {earlier}, " +
 			"but {second} committed the earlier entry {index} with the later term {term}"
@@ -327,7 +340,8 @@ type command struct {
 	hash uint64
 	at   timeline.Proof
 
-	isInitial bool // the node had it before the first election
+	isInitial  bool           // the node had it before the first election
+	replacedAt timeline.Proof // where a trace shows that its node had to replace that entry
 }
 
 // compareApplied compares an applied entry with those of the other nodes, and of this node before a restart.
@@ -343,14 +357,19 @@ func (n *node) compareApplied(l *line) {
 
 	isInitial := l.entryTerm() == 0 && index <= n.countInitialEntries() // term 0 alone may be a placeholder
 	isInitial = isInitial || n.isBootstrapping(index)
+	own := command{hash: l.Trace.Hash, at: l.at, isInitial: isInitial}
+	if n.replaced.has(index) {
+		own.replacedAt = n.replacedAt
+	}
+
 	first, isKnown := n.commands[index]
 	switch {
 	case !isKnown:
-		put(&n.commands, index, command{l.Trace.Hash, l.at, isInitial})
+		put(&n.commands, index, own)
 	case first.hash != l.Trace.Hash && (!n.showsMessages || areOfOneCluster(first.at.Lane, n.lane)):
 		nodes := slices.Compact([]model.NodeID{first.at.Lane.Node, n.id})
 		b := Breach{invariant: commandsDiffer, Nodes: nodes, At: l.at, index: index, values: say.Values{"index": l.field(model.HasIndex)},
-			Lines: []markedLine{mark(first.at, ""), mark(l.at, "another command")}}
+			Lines: []MarkedLine{mark(first.at, ""), mark(l.at, "another command")}}
 		if other := lineAt(first.at); other.entryTerm() > 0 && l.entryTerm() > 0 {
 			b.firstTerm = model.Term(min(other.entryTerm(), l.entryTerm()))
 			b.lastTerm = model.Term(max(other.entryTerm(), l.entryTerm()))
@@ -360,6 +379,8 @@ func (n *node) compareApplied(l *line) {
 			b.precedesElections, b.step = true, stepForBootstrap
 		}
 		n.report(b)
+		n.blameReplacement(first)
+		n.blameReplacement(own)
 	}
 }
 

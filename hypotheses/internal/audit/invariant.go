@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -68,13 +69,15 @@ var All = []*invariant{
 	WriteLost, commandsDiffer, committedConflict, leaderIncomplete, twoLeaders,
 
 	sharedID, messageChanged,
+	termNotSaved, voteNotSaved, logNotSaved,
 	clusterEmptied, voteForgotten, voteRepeated, termForgotten, termLowered,
 	doubleVote, staleLogVote, unelectedLeader, minorityLeader,
 	indexReused, followerAppends, matchOverstated, overcountedCommit, minorityCommit, wrongReplyCounted,
 	EarlyAnswer, successWithoutEntry, LogLost, oldTermCommitted, replacedAnswer,
-	oldTermAccepted, mismatchAccepted, conflictKept, committedTruncated, acceptRetracted, commitUnconfirmed,
-	logAltered, entryMisplaced, snapshotNotLoaded, stateNotRestored,
-	commitRegressed, commitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, applyAgain,
+	oldTermAccepted, mismatchAccepted, entriesDuplicated, entriesDropped, logBeyondLeader, wrongLog, conflictKept,
+	needlessTruncation, committedTruncated, acceptRetracted, commitUnconfirmed,
+	logAltered, entryMisplaced, wrongSnapshot, snapshotBackwards, snapshotNotLoaded, stateNotRestored,
+	commitRegressed, commitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, applyGap, applyAgain,
 	earlyLeader, // its votes arrive in the end, so nothing in this run follows from it
 }
 
@@ -105,10 +108,44 @@ func (v *invariant) Parts() []rules.Part {
 	return []rules.Part{v.Rule.Part, v.OtherPart}
 }
 
-// Untested returns the invariants that logs with the given facts cannot test.
+// NeedsTracer reports whether only a trace can show a breach.
+func (v *invariant) NeedsTracer() bool { return v.Needs&stage.OfTracers != 0 }
+
+// NeedsClients reports whether a breach takes the results that clients get, which no trace has.
+func (v *invariant) NeedsClients() bool {
+	return v.Rule.Part == rules.ClientPart || v.Needs.Has(stage.ResultIndexes)
+}
+
+// OnlyExplains reports whether a correct program can log the same lines. See [Result.Suspects].
+func (v *invariant) OnlyExplains() bool { return v.onlyExplains }
+
+// IsStated reports whether the quoted lines prove a breach, whichever others are missing.
+func (b *Breach) IsStated() bool {
+	stated := []*invariant{twoLeaders, commandsDiffer, committedConflict, termForgotten, voteForgotten, termLowered}
+	return slices.Contains(stated, b.invariant)
+}
+
+// Describe returns a breach as a deviation, without its lines and its place in the code.
+func (b *Breach) Describe(namer model.Namer, isOnLibrary bool) model.Deviation {
+	d := model.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == Unsafe, Count: b.Count,
+		Node: namer.NodeName(b.Nodes[0]), Parts: []string{}, Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(isOnLibrary),
+		Certainty: b.Certainty, Basis: b.Basis}
+	for _, n := range b.Nodes {
+		d.Nodes = append(d.Nodes, namer.NodeName(n))
+	}
+	for _, part := range b.Advice.Parts() {
+		d.Parts = append(d.Parts, string(part))
+	}
+	if b.Violation != "" {
+		d.Cause = new(b.Violation)
+	}
+	return d
+}
+
+// Untested returns the invariants that further statements or keys would test, in logs with the given facts.
 func Untested(logged stage.Facts) (list []model.UntestedInvariant) {
 	for _, v := range All {
-		if !logged.Has(v.Needs) {
+		if !logged.Has(v.Needs) && !v.NeedsTracer() {
 			list = append(list, model.UntestedInvariant{Rule: v.Rule.Name, Needs: (v.Needs &^ logged).List()})
 		}
 	}
@@ -122,13 +159,20 @@ func Explain(breaches []*Breach) (harm, cause *Breach) {
 		byOrigin := compareFlags(a.precedesElections, b.precedesElections)
 		return cmp.Or(cmp.Compare(b.Severity, a.Severity), byOrigin, a.rank()-b.rank(), compareOrder(a, b), cmp.Compare(a.index, b.index))
 	})
+	return harm, FindCause(harm, breaches)
+}
 
+// FindCause returns the earliest of some breaches that can have led to a harm, or else that harm.
+func FindCause(harm *Breach, breaches []*Breach) *Breach {
 	// A breach from before the terms of the entries is recorded in place of its later repeats. One of those terms is more likely.
 	isOlder := func(b *Breach) bool { return b.Term > 0 && b.Term < harm.firstTerm }
-	compareReach := func(a, b *Breach) int { return cmp.Or(compareFlags(isOlder(a), isOlder(b)), compareOrder(a, b)) }
+	missesEntry := func(b *Breach) bool { return !b.damage.has(harm.index) || !slices.Contains(harm.Nodes, b.Nodes[0]) }
+	compareReach := func(a, b *Breach) int {
+		return cmp.Or(compareFlags(missesEntry(a), missesEntry(b)), compareFlags(isOlder(a), isOlder(b)), compareOrder(a, b))
+	}
 
 	// A breach explains the harm directly, or through another that the logs show too.
-	cause = harm
+	cause := harm
 	for chain := []*Breach{harm}; len(chain) > 0; chain = chain[1:] {
 		effect := chain[0]
 		for _, broken := range effect.CausedBy {
@@ -146,7 +190,7 @@ func Explain(breaches []*Breach) (harm, cause *Breach) {
 			chain = append(chain, b)
 		}
 	}
-	return harm, cause
+	return cause
 }
 
 // compareFlags orders false before true.
@@ -170,7 +214,8 @@ func mayCause(b, effect *Breach) bool {
 
 	// A follower's own write leaves the entries before it as they are.
 	isAbove := b.invariant == followerAppends && b.index > effect.index
-	return !isLater(b, effect) && !isAbove
+	isElsewhere := b.damage.last > 0 && effect.index > 0 && effect.index < b.damage.first
+	return !isLater(b, effect) && !isAbove && !isElsewhere
 }
 
 // isLater reports whether a is known to follow b in one life.

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
@@ -50,10 +51,24 @@ func (l *line) commit() int64    { return l.number(model.HasCommit, uint64(l.Com
 func (l *line) entryTerm() int64 { return l.number(model.HasEntryTerm, uint64(l.EntryTerm)) }
 func (l *line) last() int64      { return l.number(model.HasLast, uint64(l.Last)) }
 
+// lastEntry returns the end of a log, from a line that states it.
+func (l *line) lastEntry() entry {
+	switch {
+	case l.last() == 0:
+		return entry{at: l.at}
+	case l.Kind == model.Appended:
+		return entry{l.term(), l.last(), l.at}
+	}
+	return entry{l.logTerm(), l.last(), l.at}
+}
+
 // field returns a field for a sentence, as it is logged.
 func (l *line) field(f model.Field) say.Value { return say.Field(l.at, f) }
 
 func (l *line) is(k model.Kind, t model.MessageType) bool { return l.Kind == k && l.Type == t }
+
+// isWithoutVote reports whether a line states that its node has not voted. Tracers omit a vote for node 0, since 0 stands for none.
+func (l *line) isWithoutVote() bool { return l.Has(model.HasVote) && l.Vote == 0 }
 
 // succeeds reports whether a response is known to accept or to grant.
 func (l *line) succeeds() bool { return l.Has(model.HasReject) && !l.Reject }
@@ -102,6 +117,19 @@ func (s *sighting) raise(value int64, at timeline.Proof) {
 	if value > s.value {
 		*s = sighting{value, at}
 	}
+}
+
+// An indexRange includes both ends. The zero value is empty.
+type indexRange struct{ first, last int64 }
+
+func (r indexRange) has(index int64) bool { return index > 0 && r.first <= index && index <= r.last }
+
+// join returns the smallest range that covers both.
+func (r indexRange) join(other indexRange) indexRange {
+	if r.last == 0 || other.last == 0 {
+		return cmp.Or(r, other)
+	}
+	return indexRange{min(r.first, other.first), max(r.last, other.last)}
 }
 
 // An entry is a place in a Raft log, with the line that shows it.

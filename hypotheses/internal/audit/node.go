@@ -41,11 +41,13 @@ type process struct {
 	term        sighting // the highest of its lines, pre-votes apart
 	heardTerm   int64    // the highest that it has received, pre-votes apart
 	usedTerm    sighting // the highest with which it has sent or answered an append
+	savedTerm   sighting // the last that a trace shows it to save
 	highest     int64    // the highest index that it can know of
 
 	voter
 	follower
 	applier
+	snapshots
 	reign       *reign // nil unless it leads
 	lastReign   *reign
 	laterWrites int      // see takeWrite
@@ -92,13 +94,18 @@ func (r *run) readLog(lane *timeline.Lane) {
 	for k, inc := range lane.Incarnations {
 		n.restart(k)
 		for i := inc.Begin; i < inc.End; i++ {
-			if stage.IsTurnOfLoop(lane.Proof(i).Kind()) {
+			if kind := lane.Proof(i).Kind(); stage.IsTurnOfLoop(kind) && kind != r.logEndKind {
 				continue
 			}
 
 			l.read(lane.Proof(i))
 			r.Facts |= stage.FactsOf(&l.Event)
 			n.visit(&l)
+
+			// The goroutines of a traced node may outlive it.
+			if r.hasEachStep && l.Kind == model.Stopped {
+				break
+			}
 		}
 	}
 
@@ -110,6 +117,7 @@ func (r *run) readLog(lane *timeline.Lane) {
 		put(&r.receiptsFirst, lane, true)
 	}
 
+	n.checkOpenHandlers()
 	n.checkFalls()
 	n.checkLogRows()
 	n.checkPanic()
@@ -132,12 +140,17 @@ func (n *node) visit(l *line) {
 		if l.Has(model.HasMatch) {
 			n.noteMatch(l, n.linkTo(l.Peer))
 		}
-	case model.RoleChanged, model.State:
+	case model.RoleChanged:
 		n.visitRole(l)
+	case model.State:
+		n.visitRole(l)
+		n.noteOwnTerm(l)
 	case model.HardStateSaved:
 		n.saveVote(l)
-	case model.Appended:
-		n.store(l)
+	case model.Appended, model.LogRow:
+		if l.Kind == n.logEndKind {
+			n.store(l)
+		}
 	case model.Proposing:
 		n.takeWrite()
 	case model.Proposed:
@@ -147,11 +160,11 @@ func (n *node) visit(l *line) {
 	case model.Committed:
 		n.commitTo(l, l.commit())
 	case model.EntryCommitted:
-		n.noteCommittedEntry(entry{l.term(), l.index(), l.at})
-		n.commitTo(l, l.index())
+		n.commitEntry(l)
 	case model.Applied:
 		n.apply(l)
 	case model.SnapshotReceived, model.SnapshotInstalled, model.SnapshotRestoring:
+		n.loadedAt = max(n.loadedAt, l.index(), int64(l.Snapshot))
 		n.forgetLog()
 	case model.Stopped:
 		n.reign, n.settled = nil, min(n.settled, l.at.I)
@@ -248,6 +261,10 @@ func (n *node) isOwn(index int64) bool {
 // findSettled returns the position from which the lines of a process may be those of its successor, which can replay its log before it
 // logs its start.
 func (n *node) findSettled() int {
+	if n.hasEachStep {
+		return n.End
+	}
+
 	sent, _ := n.lane.Last(model.Sent, n.End)
 	received, _ := n.lane.Last(model.Received, n.End)
 	return max(sent.I, received.I)

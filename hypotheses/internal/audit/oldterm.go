@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -19,7 +20,13 @@ import (
 //	received message type=AppendEntriesReply term=4 success=true
 //	committed        commit=7
 var oldTermCommitted = &invariant{
-	Rule: &rules.OldTermCommitted.Rule, Needs: exchanges | stage.AppendTerms | stage.AppendCommits,
+	Rule: &rule.Rule{
+		Name: causes.OldTermCommitted, Part: rules.CommitPart, Cause: causes.OldTermCommitted, IsMust: true,
+		Title: "count copies only for an entry of the current term",
+		Step:  "Commit index N only if log[N].term equals currentTerm",
+		Paper: "section 5.4.2",
+	},
+	Needs:    exchanges | stage.AppendTerms | stage.AppendCommits,
 	Severity: Fault, Violation: causes.OldTermCommitted, SuitsAnyLog: true,
 	Says: "{leader} of term {term} commits entry {index}, which is from an earlier term, before any entry of its own term",
 }

@@ -21,7 +21,7 @@ import (
 //	a stale read  where the newer put was done and applied, and where the node that was read applied that entry
 //	a lost write  the receiving node's lines while it ran, the election that replaced its entry, and the replica that lacks it
 //	an exit       the last statement before it
-func QuoteRun(t *timeline.Timeline, j *check.Journal) (lines []markedLine) {
+func QuoteRun(t *timeline.Timeline, j *check.Journal) (lines []MarkedLine) {
 	logs := runLogs{t, j}
 	switch {
 	case j.Outcome == model.StressExited && len(j.Evidence) > 0:
@@ -32,7 +32,7 @@ func QuoteRun(t *timeline.Timeline, j *check.Journal) (lines []markedLine) {
 	case j.FirstLost != nil:
 		lines = logs.quoteLoss(j.FirstLost)
 	}
-	return generic.Filter(lines, func(m markedLine) bool { return m.At.OK() })
+	return generic.Filter(lines, func(m MarkedLine) bool { return m.At.OK() })
 }
 
 // runLogs are the logs of a stress run, with its journal.
@@ -95,7 +95,7 @@ func (w *clientWrite) isAlone() bool {
 }
 
 // quote returns one of the lines of a kind that were logged while the write ran.
-func (w *clientWrite) quote(at timeline.Proof, among []timeline.Proof) markedLine {
+func (w *clientWrite) quote(at timeline.Proof, among []timeline.Proof) MarkedLine {
 	name := say.Words(w.name)
 	switch {
 	case len(among) > 1:
@@ -107,22 +107,22 @@ func (w *clientWrite) quote(at timeline.Proof, among []timeline.Proof) markedLin
 }
 
 // quoteFirst returns the first of some lines, of which there may be none.
-func (w *clientWrite) quoteFirst(lines []timeline.Proof) markedLine {
+func (w *clientWrite) quoteFirst(lines []timeline.Proof) MarkedLine {
 	if len(lines) == 0 {
-		return markedLine{}
+		return MarkedLine{}
 	}
 	return w.quote(lines[0], lines)
 }
 
 // quoteResult returns a success, or else an error that the client's command may have taken for one.
-func (w *clientWrite) quoteResult() markedLine {
+func (w *clientWrite) quoteResult() MarkedLine {
 	if successes := w.listSuccesses(); len(successes) > 0 {
 		return w.quoteFirst(successes)
 	}
 	return w.quoteFirst(slices.Concat(w.list(model.Replied), w.list(model.ProposalTimedOut), w.list(model.ProposalDropped)))
 }
 
-func caption(at timeline.Proof, says say.Phrase, values ...say.Value) markedLine {
+func caption(at timeline.Proof, says say.Phrase, values ...say.Value) MarkedLine {
 	text, _ := say.Clause(says, values...).Text()
 	return mark(at, text)
 }
@@ -155,7 +155,7 @@ func findNewerPut(w *model.StressWitness) (model.StressOperation, bool) {
 	return model.StressOperation{}, false
 }
 
-func (r runLogs) quoteStaleRead(witness *model.StressWitness) []markedLine {
+func (r runLogs) quoteStaleRead(witness *model.StressWitness) []MarkedLine {
 	put, hasPut := findNewerPut(witness)
 	get := witness.WrongRead()
 	writer, reader := r.findLane(put.Node), r.findLane(get.Node)
@@ -166,7 +166,7 @@ func (r runLogs) quoteStaleRead(witness *model.StressWitness) []markedLine {
 	w := &clientWrite{r, "the newer put", writer, phrase.DecodeStamp(&put.Began), phrase.DecodeStamp(&put.Ended)}
 	entries := w.listEntries()
 	if len(entries) == 0 {
-		return []markedLine{w.quoteResult()}
+		return []MarkedLine{w.quoteResult()}
 	}
 
 	// The entry that is quoted shows what holds for all of them: the lowest was applied too late, or the highest in time.
@@ -189,7 +189,7 @@ func (r runLogs) quoteStaleRead(witness *model.StressWitness) []markedLine {
 	if onWriter == onReader.At || onWriter == entry {
 		onWriter = timeline.Proof{}
 	}
-	return []markedLine{w.quote(entry, entries), mark(onWriter, ""), onReader}
+	return []MarkedLine{w.quote(entry, entries), mark(onWriter, ""), onReader}
 }
 
 // findFirstLost returns the first lost write, or nil if the log of the node that took it is missing.
@@ -202,14 +202,14 @@ func (r runLogs) findFirstLost() *clientWrite {
 	return &clientWrite{r, "the first lost write", lane, phrase.DecodeStamp(&loss.Began), phrase.DecodeStamp(&loss.Acknowledged)}
 }
 
-func (r runLogs) quoteLoss(loss *model.StressLoss) []markedLine {
+func (r runLogs) quoteLoss(loss *model.StressLoss) []MarkedLine {
 	w := r.findFirstLost()
 	if w == nil {
 		return nil
 	}
 
 	proposals := w.list(model.Proposed)
-	lines := []markedLine{w.quoteFirst(w.list(model.Proposing)), w.quoteResult()}
+	lines := []MarkedLine{w.quoteFirst(w.list(model.Proposing)), w.quoteResult()}
 	if len(proposals) > 0 {
 		lines[0] = w.quoteFirst(proposals)
 		lines = append(lines, r.quoteReplacement(lineAt(proposals[0])))
@@ -221,7 +221,7 @@ func (r runLogs) quoteLoss(loss *model.StressLoss) []markedLine {
 }
 
 // quoteReplacement returns the vote request of the first later leader whose log lacks a proposed entry, and so all that follow it.
-func (r runLogs) quoteReplacement(proposal line) markedLine {
+func (r runLogs) quoteReplacement(proposal line) MarkedLine {
 	proposed := entry{proposal.term(), proposal.index(), proposal.at}
 	for _, ten := range r.timeline.Tenures() {
 		if ten.Lane == nil || int64(ten.Term) <= proposed.term || ten.IsOnlyClaimed() {
@@ -235,7 +235,7 @@ func (r runLogs) quoteReplacement(proposal line) markedLine {
 			return caption(request.at, "it wins this term without entry {}", proposed.asIndex())
 		}
 	}
-	return markedLine{}
+	return MarkedLine{}
 }
 
 // findVoteRequest returns a request with which a leader has won its term. Without one, the line has no fields.
@@ -255,13 +255,13 @@ func findVoteRequest(ten *timeline.Tenure) line {
 
 // quoteReplica returns where the last process of a replica that lacks a write reaches an entry. If no node finds the write any longer,
 // that is the last leader, which may serve the reads of all.
-func (r runLogs) quoteReplica(loss *model.StressLoss, written timeline.Proof) markedLine {
+func (r runLogs) quoteReplica(loss *model.StressLoss, written timeline.Proof) MarkedLine {
 	lane, replica := r.journal.FindLane(r.timeline, loss.MissingIn[0]), say.Words("the node that lacks it")
 	if tenures := r.timeline.Tenures(); r.journal.Lacking == "" && len(tenures) > 0 {
 		lane, replica = tenures[len(tenures)-1].Lane, say.Words("the last leader")
 	}
 	if lane == nil {
-		return markedLine{}
+		return MarkedLine{}
 	}
 
 	process := lane.Incarnations[len(lane.Incarnations)-1]
@@ -273,7 +273,7 @@ func (r runLogs) quoteReplica(loss *model.StressLoss, written timeline.Proof) ma
 }
 
 // quoteExit returns the last statement before the line with which a process has ended.
-func (r runLogs) quoteExit(last model.Quote) []markedLine {
+func (r runLogs) quoteExit(last model.Quote) []MarkedLine {
 	lane := r.journal.FindLane(r.timeline, last.Source)
 	if lane == nil {
 		return nil
@@ -282,7 +282,7 @@ func (r runLogs) quoteExit(last model.Quote) []markedLine {
 	lo, _ := lane.Bounds()
 	for i := lane.End().I; i >= lo; i-- {
 		if at := lane.Position(i); at.Source == last.Source && at.Line < last.Line {
-			return []markedLine{mark(lane.Proof(i), "the statement before it")}
+			return []MarkedLine{mark(lane.Proof(i), "the statement before it")}
 		}
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -23,7 +24,13 @@ const exchanges = stage.Sends | stage.Receipts | stage.AppendIndexes | stage.App
 //	received message peer=2 type=AppendEntriesReply success=true
 //	committed        commit=6
 var minorityCommit = &invariant{
-	Rule: &rules.CommitWithoutMajority.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
+	Rule: &rule.Rule{
+		Name: "commit-without-majority", Part: rules.CommitPart, IsMust: true, IsUnsafe: true,
+		Title: "commit only what a majority has",
+		Step:  "Commit index N only if matchIndex >= N on a majority, counting the leader once",
+		Paper: "figure 2, rules for leaders",
+	},
+	OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
 	CausedBy: []*invariant{messageChanged, overcountedCommit},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
@@ -110,13 +117,14 @@ func (n *node) checkBacked(broken *invariant, l *line, index int64) {
 	}
 
 	isHabit := broken == EarlyAnswer && g.earlyAnswers >= repeated
+	mayLogLate := !isHabit && !n.options.Traced.Has(stage.Assignments) // an automatic tracer logs a receipt before its effects
 	declared := n.votersAt(l.at)
 	voters := n.dropRemoved(declared, l.at.I)
 	copies, lacking := n.countCopies(least), timeline.Proof{}
 	for _, k := range n.links {
 		switch {
 		case k.peer == n.id || k.accepted >= least:
-		case !n.IsOfProgram && !n.isLeftBehind(k, least), !isHabit && n.mayHaveAccepted(k, least, l.at.I):
+		case !n.IsOfProgram && !n.isLeftBehind(k, least), mayLogLate && n.mayHaveAccepted(k, least, l.at.I):
 			copies++
 		case !n.IsOfProgram:
 			lacking = k.match.at
@@ -146,7 +154,7 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 	values := n.describeVoters(l.at, voters)
 	values["index"], values["copies"] = say.Index(l.at, index), say.Count(copies)
 
-	lines := []markedLine{mark(l.at, "it needs {quorum} copies first")}
+	lines := []MarkedLine{mark(l.at, "it needs {quorum} copies first")}
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && n.IsOfProgram {
 		lines = append(lines, mark(proposal.at, ""))
 	}
@@ -165,15 +173,25 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 		lines = append(lines, mark(n.lane.Proof(n.reign.begin), "it leads"))
 	}
 
-	slices.SortFunc(lines, func(a, b markedLine) int { return a.At.I - b.At.I })
+	slices.SortFunc(lines, func(a, b MarkedLine) int { return a.At.I - b.At.I })
 	wording := broken.Says
 	if broken == applyUncommitted {
 		wording = "{leader} applied entry {index} when only {copies} of {voters} voters had accepted it"
 	}
-	n.report(newBreach(broken, l.at, n.reign.term, values, lines...).saying(wording).given(noAccept))
+	b := newBreach(broken, l.at, n.reign.term, values, lines...).saying(wording).given(noAccept)
+	if n.hasEachStep {
+		b.damage = indexRange{n.reign.backed + 1, unbounded} // later commits of this leader are not tested again
+	}
 
-	isCounted := broken == minorityCommit && majority.Reached(n.countMatches(index), len(voters))
-	if k := n.findHighMatch(index); isCounted && k != nil {
+	// The commit rule may be right, and only count a match index that is wrong.
+	k := n.findHighMatch(index)
+	isOvercounted := k != nil && broken == minorityCommit && majority.Reached(n.countMatches(index), len(voters))
+	if isOvercounted {
+		b.Site = k.match.at
+	}
+
+	n.report(b)
+	if isOvercounted {
 		values["match"], values["peer"] = k.match.asIndex(), say.Node(n, k.peer)
 		n.report(newBreach(overcountedCommit, k.match.at, n.reign.term, values,
 			mark(k.match.at, "too high"), mark(l.at, "it counts that copy")).given(noAccept))
@@ -258,6 +276,9 @@ func (n *node) countCopies(index int64) int {
 
 // showsAccepts reports whether the node would log an append with entries, and its accept.
 func (n *node) showsAccepts() bool {
+	if n.hasEachStep {
+		return true
+	}
 	return n.lane.Prints(timeline.Out, model.MsgApp) > 0 && n.hasHeardAccept && n.findNumbering().showsEntries
 }
 
@@ -274,7 +295,7 @@ func (n *node) votersAt(p timeline.Proof) []model.NodeID {
 
 // dropRemoved leaves out the voters that the leader may have removed without a line.
 func (n *node) dropRemoved(voters []model.NodeID, i int) []model.NodeID {
-	return generic.Filter(voters, func(v model.NodeID) bool { return v == n.id || n.stillLeads(v, i) })
+	return generic.Filter(voters, func(v model.NodeID) bool { return n.hasEachStep || v == n.id || n.stillLeads(v, i) })
 }
 
 // stillLeads reports whether the node sends a peer an append or a heartbeat of its present reign from position i on.
@@ -290,6 +311,10 @@ func (n *node) stillLeads(peer model.NodeID, i int) bool {
 
 // commitsAsLeader reports whether a commit at position i is the leader's own. The message that deposes it may have no line yet.
 func (n *node) commitsAsLeader(commit int64, i int) bool {
+	if n.hasEachStep {
+		return !n.owesReply()
+	}
+
 	isAlone := !n.reign.firstSend.OK() && commit <= n.reign.lastWrite.value
 	return isAlone || n.countCopies(commit) > 1 || slices.ContainsFunc(n.links, func(k *link) bool { return n.stillLeads(k.peer, i) })
 }

@@ -197,6 +197,10 @@ const recentWrites = 64
 
 func (n *node) propose(l *line) {
 	index := l.index()
+	if n.hasEachStep {
+		put(&n.writes, index, true)
+	}
+
 	switch isClaimed := n.claimsLead && l.term() == n.claimed; {
 	case n.reign != nil:
 	case !isClaimed:
@@ -254,13 +258,13 @@ func (r *run) checkEarlySend(g *reign) {
 		r.report(Breach{invariant: indexReused, Advice: indexSentEarly, Nodes: []model.NodeID{g.lane.Node}, At: write.at,
 			Term: model.Term(g.term), wording: "{leader} gave a write the index {index}, which it had already sent in term {term}",
 			values: say.Values{"index": write.asIndex(), "term": say.Term(sent.at, g.term), "sent": sent.asIndex()},
-			Lines:  []markedLine{mark(sent.at, "entries up to {sent} are sent"), mark(write.at, "that index again")}})
+			Lines:  []MarkedLine{mark(sent.at, "entries up to {sent} are sent"), mark(write.at, "that index again")}})
 	}
 }
 
 // hasDiverged reports whether a node and another have applied different commands with the index and the term of a write.
 func (r *run) hasDiverged(node model.NodeID, write entry) bool {
-	isOtherEntry := func(m markedLine) bool {
+	isOtherEntry := func(m MarkedLine) bool {
 		applied := lineAt(m.At)
 		return applied.index() != write.index || applied.entryTerm() != write.term
 	}

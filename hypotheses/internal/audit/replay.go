@@ -22,7 +22,7 @@ func (r *run) checkBlindReplays() {
 		}
 
 		// The entry of the later term is the one that has committed.
-		older := slices.MinFunc(harm.Lines, func(a, b markedLine) int { return int(a.At.Event().EntryTerm) - int(b.At.Event().EntryTerm) })
+		older := slices.MinFunc(harm.Lines, func(a, b MarkedLine) int { return int(a.At.Event().EntryTerm) - int(b.At.Event().EntryTerm) })
 		if applied := lineAt(older.At); applied.Kind == model.Applied {
 			r.checkBlindReplay(&applied)
 		}
@@ -52,7 +52,7 @@ func (r *run) checkBlindReplay(applied *line) {
 		Basis:   r.proveNoMessage(lane.Incarnations[0].Begin, applied.at).Basis(),
 		wording: "{node} applied entry {index} at a restart, before any message[[, although its commit index had been {commit}]]",
 		values:  say.Values{"index": applied.field(model.HasIndex), "commit": say.Field(told.at, model.HasCommit)},
-		Lines: []markedLine{mark(told.at, "its highest commit index"), mark(start, "it restarts"),
+		Lines: []MarkedLine{mark(told.at, "its highest commit index"), mark(start, "it restarts"),
 			mark(applied.at, "not known to be committed")},
 		step: "At startup, apply the stored log only up to a stored commit index, or wait for the leader's (Raft figure 2, volatile state)."})
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -17,7 +18,7 @@ import (
 //	starting node   term=1 last_index=0
 var LogLost = &invariant{
 	Rule: &rules.LogLost.Rule, Needs: exchanges | stage.Starts,
-	Severity: Fault, Violation: causes.LogLost, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Severity: Fault, Violation: causes.LogLost, SuitsAnyLog: true, OnLibrary: checkStorage, CausedBy: []*invariant{logNotSaved},
 	Step: "Store each entry before counting or acknowledging it, on the leader too, and load the whole log at startup",
 	Says: "{node} lost entries in a restart: it had {did} entry {index}, and {log}",
 }
@@ -28,8 +29,14 @@ var LogLost = &invariant{
 //	starting node   term=0
 //	sending message type=RequestVote term=1
 var termForgotten = &invariant{
-	Rule: &rules.TermForgotten.Rule, Needs: stage.Sends | stage.Starts,
-	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Rule: &rule.Rule{
+		Name: "term-forgotten", Part: rules.PersistPart, Cause: causes.TermRegressed, IsMust: true, IsUnsafe: true,
+		Title: "restart with the saved term",
+		Step:  "Save currentTerm, votedFor and the log whenever they change, and restore all three at startup",
+		Paper: "figure 2, persistent state",
+	},
+	Needs:    stage.Sends | stage.Starts,
+	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true, OnLibrary: checkStorage, CausedBy: []*invariant{termNotSaved},
 	Says: "{node} voted or responded in term {promised}, but after a restart its term is {term}",
 }
 
@@ -38,8 +45,13 @@ var termForgotten = &invariant{
 //	sent type=MsgVoteResp to=2 term=3
 //	boot term=3 vote=0
 var voteForgotten = &invariant{
-	Rule:     &rules.VoteForgotten.Rule,
-	Severity: Unsafe, Violation: causes.VoteForgotten, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Rule: &rule.Rule{
+		Name: causes.VoteForgotten, Part: rules.PersistPart, Cause: causes.VoteForgotten, IsMust: true, IsUnsafe: true,
+		Title: "restart with the saved vote",
+		Step:  "Save votedFor with currentTerm, and do not reset it after restoring it",
+		Paper: "figure 2, persistent state",
+	},
+	Severity: Unsafe, Violation: causes.VoteForgotten, SuitsAnyLog: true, OnLibrary: checkStorage, CausedBy: []*invariant{voteNotSaved},
 	Says: "{node} voted for {candidate} in term {term}, and restarted in that term without a vote",
 }
 
@@ -55,6 +67,10 @@ func (n *node) restart(k int) {
 	n.highest, n.confirmed = n.startLast, n.startLast
 	n.mostLast, n.grown = n.startLast, last.at
 	n.inheritAllowance(&old)
+	n.justified = n.startLast
+	if n.lineage != nil && n.start.OK() {
+		n.stored = lastEntryAt(n.start)
+	}
 	if n.IsOnLibrary { // a bootstrap writes and commits an entry for each member
 		n.mostLast = max(n.mostLast, int64(len(n.timeline.Nodes)))
 	}
@@ -74,7 +90,15 @@ func (n *node) restart(k int) {
 
 	n.noteRestoredState()
 	n.checkLogKept(&old, &restart, last)
+	n.checkSavedLog(&old, last)
 	n.checkVoteKept(old.lastVote)
+
+	// A tracer logs a start once the state is loaded. A call that an author has placed may be earlier, unless it has the log.
+	if start := n.start; n.hasEachStep && start.OK() && (n.startLast > 0 || n.options.Traced.Has(stage.Assignments)) {
+		if term := new(lineAt(start)).term(); term != unknown {
+			restart.TermRow, restart.Term = start, model.Term(term)
+		}
+	}
 	if restart.LosesTerm() && n.accuses(restart.Promise) {
 		values := say.Values{"promised": say.Term(restart.Promise, int64(restart.Promised)),
 			"term": say.Term(restart.TermRow, int64(restart.Term))}
@@ -106,7 +130,7 @@ func (n *node) noteRestoredState() {
 func (r *run) adviseOnBlankStarts() {
 	for _, b := range r.Breaches {
 		isOfRestart := b.invariant == LogLost || b.invariant == termForgotten
-		if isOfRestart && r.hasRestored && slices.ContainsFunc(b.Lines, func(m markedLine) bool { return r.blankStarts[m.At] }) {
+		if isOfRestart && r.hasRestored && slices.ContainsFunc(b.Lines, func(m MarkedLine) bool { return r.blankStarts[m.At] }) {
 			b.step = "Unless its data was deleted, check that a kill cannot leave a half-written state file, " +
 				"and that a failed load stops the node. Another restart kept its state."
 		}
@@ -211,6 +235,9 @@ func (n *node) lacksAccepted(held entry, last int64) bool {
 // the node's own disk has it, so only an empty log proves a loss.
 func (n *node) lacksCommitted(old *process, last int64) bool {
 	hadEntries := old.lastReign != nil || old.confirmed >= old.committed.value
+	if n.lineage != nil { // a traced leader counts its own copy
+		return old.ledCommit.value > last && !n.options.Hidden.Has(stage.Commits)
+	}
 	return last == 0 && old.committed.value >= repeated && hadEntries && !n.wasReplaced(old.committed.at)
 }
 
@@ -220,7 +247,7 @@ func (n *node) checkVoteKept(voted sighting) {
 	}
 
 	s := lineAt(n.start)
-	if s.Has(model.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
+	if s.isWithoutVote() && s.term() == voted.value && n.timeline.HasLeft(voted.at) && !n.findClearing(voted.at, n.start).OK() {
 		n.blame(voteForgotten, n.start, s.term(), say.Values{"candidate": say.Node(n, voted.at.Event().To), "term": s.field(model.HasTerm)},
 			mark(voted.at, "a vote for {candidate} in term {term}"), mark(n.start, "it restarts without a vote"))
 	}

@@ -78,7 +78,7 @@ func (r *run) checkFirstLost() {
 		found = append(found, b)
 	}
 
-	var result markedLine
+	var result MarkedLine
 	if write := (runLogs{t, j}).findFirstLost(); write != nil {
 		result = write.quoteResult()
 	}
@@ -118,7 +118,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 		next, _ := lane.First(model.Applied, snapshot.at.I, process.End)
 		b.invariant, b.At = snapshotNotLoaded, snapshot.at
 		b.values = describe(snapshot.at, snapshot.value)
-		b.Lines = []markedLine{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
+		b.Lines = []MarkedLine{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
 		return b, next.OK() && int64(next.Event().Index) > last
 	}
 
@@ -134,7 +134,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	resumed := int64(next.Event().Index)
 	b.invariant, b.At = stateNotRestored, next
 	b.values = describe(next, resumed)
-	b.Lines = []markedLine{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}
+	b.Lines = []MarkedLine{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}
 	return b, resumed > last && int64(before.Event().Index) >= last && !appliesBatches(lane, process)
 }
 

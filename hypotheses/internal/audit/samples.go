@@ -4,6 +4,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -14,7 +15,13 @@ import (
 //	state term=5
 //	state term=4
 var termLowered = &invariant{
-	Rule: &rules.TermLowered.Rule, Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true,
+	Rule: &rule.Rule{
+		Name: "term-lowered", Part: rules.StepDownPart, Cause: causes.TermRegressed, IsMust: true, IsUnsafe: true,
+		Title: "never lower the term",
+		Step:  "Assign currentTerm only if the message's term is greater",
+		Paper: "figure 2, persistent state",
+	},
+	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true,
 	Says: "the term of {node} decreased from {from} to {to}",
 }
 
@@ -23,7 +30,7 @@ var termLowered = &invariant{
 //	state commit=9
 //	state commit=7
 var commitRegressed = &invariant{
-	Rule: &rules.CommitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true,
+	Rule: commitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true,
 	Says: "the commit index of {node} decreased from {from} to {to}",
 }
 
@@ -31,8 +38,18 @@ var commitRegressed = &invariant{
 //
 //	log commit=7 applied=9
 var appliedAhead = &invariant{
-	Rule: &rules.ApplyUncommitted.Rule, Severity: Fault, Violation: causes.AppliedAhead, SuitsAnyLog: true, OnLibrary: checkApply,
+	Rule: applyUncommitted.Rule, Severity: Fault, Violation: causes.AppliedAhead, SuitsAnyLog: true, OnLibrary: checkApply,
 	Says: "{node} reports applied index {applied}, above its commit index {commit}",
+}
+
+// checkSavedTerm reads a save in a trace that shows the term in no other way.
+func (n *node) checkSavedTerm(l *line) {
+	was := n.savedTerm
+	n.savedTerm = sighting{l.term(), l.at}
+	if n.hasEachStep && l.term() != unknown && l.term() < was.value {
+		n.blame(termLowered, l.at, was.value, say.Values{"from": was.asTerm(), "to": n.savedTerm.asTerm()},
+			mark(was.at, "term is {from}"), mark(l.at, "term is {to}"))
+	}
 }
 
 func (n *node) checkFalls() {
@@ -82,7 +99,7 @@ func (n *node) checkPanic() {
 	mayBeNew := e.Last == 0 && n.shows.IsOwnRaft() && n.lane.Shows(model.Sent) == 0
 	if e.Has(model.HasCommit|model.HasLast) && e.Commit > e.Last && !mayBeNew && n.showsMessages {
 		n.report(Breach{invariant: LogLost, Basis: model.ObservedBasis, Nodes: []model.NodeID{n.id}, At: p,
-			Lines:   []markedLine{mark(p, "{error}")},
+			Lines:   []MarkedLine{mark(p, "{error}")},
 			wording: "{node}'s log ends at {last}, but the cluster committed up to {commit}: {missing} entries are missing",
 			values: say.Values{"last": say.Field(p, model.HasLast), "commit": say.Field(p, model.HasCommit),
 				"missing": say.Count(int(e.Commit - e.Last)), "error": say.Field(p, model.HasText)}})

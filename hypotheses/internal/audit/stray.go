@@ -41,6 +41,14 @@ type strayWrite struct {
 
 func (n *node) noteStrayWrite(l *line) {
 	term := l.term()
+
+	// An automatic tracer logs only a write that the program has taken as the leader.
+	isCandidate := n.ownTerm >= n.term.value || len(n.timeline.Nodes) == 1
+	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !isCandidate && !n.claimsLead && n.lastReign == nil {
+		n.blameAs("{node} accepted write {index} without being the leader", followerAppends, l.at, term,
+			say.Values{"index": l.field(model.HasIndex)}, mark(l.at, "should be refused"))
+	}
+
 	if term < n.term.value || !n.isOwn(l.index()) {
 		return
 	}
@@ -88,7 +96,7 @@ func (r *run) checkStrayWrites() {
 	}
 }
 
-func (r *run) blameStrayWrite(w strayWrite, lines ...markedLine) {
+func (r *run) blameStrayWrite(w strayWrite, lines ...MarkedLine) {
 	r.report(Breach{invariant: followerAppends, Nodes: []model.NodeID{w.at.Lane.Node}, At: w.at, Term: model.Term(w.term), index: w.index,
 		values: say.Values{"index": w.asIndex(), "term": w.asTerm()}, Lines: lines})
 }

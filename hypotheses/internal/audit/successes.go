@@ -205,7 +205,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 	}
 
 	w := clientWrite{runLogs{r.timeline, r.options.Journal}, "that write", lane, write.Began, write.Ended}
-	b.Lines = []markedLine{mark(highest.at, "the newest entry in any log is {newest}"), w.quoteFirst(w.list(model.Proposing)),
+	b.Lines = []MarkedLine{mark(highest.at, "the newest entry in any log is {newest}"), w.quoteFirst(w.list(model.Proposing)),
 		mark(done, "the success")}
 	r.report(b.given(noEntry))
 }

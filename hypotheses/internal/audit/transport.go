@@ -16,7 +16,7 @@ import (
 //	node1.log  sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	node2.log  received message peer=1 type=AppendEntries prev_log_index=4 entries=0
 var messageChanged = &invariant{
-	Rule: rules.MessageChanged.ForAuthors(), Needs: stage.Sends | stage.Receipts, OnLibrary: rules.MessageChanged.InLogs.OnLibrary,
+	Rule: rules.MessageChanged.ForAuthors(), Needs: stage.Sends | stage.Receipts, OnLibrary: rules.MessageChanged.Check.OnLibrary,
 	Says: "{count} {type} from {sender} reached {node} with {key}={got}, which was sent as {want}",
 }
 

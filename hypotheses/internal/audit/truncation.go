@@ -36,9 +36,15 @@ var acceptRetracted = &invariant{
 //	entry    index=4
 //	appended last=3
 var committedTruncated = &invariant{
-	Rule:     &rules.CommittedTruncated.Rule,
+	Rule: &rule.Rule{
+		Name: causes.CommittedTruncated, Part: rules.AppendPart, Cause: causes.CommittedTruncated, IsMust: true, IsUnsafe: true,
+		Title: "never remove a committed entry",
+		Step:  "Truncate only at an entry whose term conflicts, and check how a leader without this entry was elected",
+		Paper: "figure 2, AppendEntries",
+	},
 	Severity: Unsafe, Violation: causes.CommittedTruncated, SuitsAnyLog: true, OnLibrary: checkStorage,
-	Says: "{node} truncated its log from index {from} to {to}, although entry {index} is committed",
+	CausedBy: []*invariant{needlessTruncation},
+	Says:     "{node} truncated its log from index {from} to {to}, although entry {index} is committed",
 }
 
 // A retraction is the rejection of an index that the node had accepted.
@@ -96,7 +102,9 @@ func (n *node) reportRetraction() {
 func (n *node) checkStatedRetraction() {
 	l := n.lane
 	ack, reject, ok := l.TakenBack()
-	if !ok {
+
+	// A trace shows a loss itself. It also has the accept of a snapshot that is installed later, and so is rejected until then.
+	if !ok || n.lineage != nil || n.hasEachStep && n.logs(timeline.In, model.MsgSnap) {
 		return
 	}
 
@@ -147,7 +155,7 @@ func (n *node) checkStatedRetraction() {
 		wording: "{node} accepted entry {held}, then rejects entry {index} in the same term {term}: its log lost entries",
 		values: say.Values{"held": say.Index(ack, int64(a.Index)), "index": say.Index(reject, int64(r.Index)),
 			"term": say.Term(ack, int64(a.Term))},
-		Lines: []markedLine{mark(ack, "{node} has entries up to {held}"), mark(reject, "in the same term it rejects entry {index}")}})
+		Lines: []MarkedLine{mark(ack, "{node} has entries up to {held}"), mark(reject, "in the same term it rejects entry {index}")}})
 }
 
 // keepsCommitted reports whether a follower runs on with an entry committed, and no line shows where its log ends. A rejection of
@@ -163,30 +171,36 @@ func keepsCommitted(f *timeline.Lane, i model.Index) bool {
 
 // store reads the end of the log. An index alone may be that of a repeated append, and with a Ready loop, the storage lags.
 func (n *node) store(l *line) {
-	before := n.stored
-	n.stored = entry{}
+	before, known := n.stored, n.lastEntry()
+	n.stored, n.hasUnsaved = entry{}, false
 	if l.last() == unknown || n.lane.Shows(model.Ready) > 0 {
 		return
 	}
 
-	n.stored = entry{l.term(), l.last(), l.at}
+	n.stored = l.lastEntry()
+	n.checkUnprompted(known)
 	if l.last() >= before.index || n.lane.Adrift {
 		return
 	}
 	if proof := n.proveCommitted(l, l.Last+1); proof != nil {
-		values := say.Values{"from": before.asIndex(), "to": l.field(model.HasLast), "index": say.Index(l.at, l.last()+1),
-			"committer": say.ID(n, proof[0].At.Lane.Node)}
-		lines := append([]markedLine{mark(before.at, "its log ends at index {from}"), mark(l.at, "then at index {to}")}, proof...)
-		n.blame(committedTruncated, l.at, n.term.value, values, lines...)
+		n.blameCommittedTruncation(before, n.stored, n.term.value, proof...)
 	}
+}
+
+// blameCommittedTruncation takes the ends of a log, and the lines that show the first removed entry to be committed.
+func (r *run) blameCommittedTruncation(before, after entry, term int64, proof ...MarkedLine) {
+	values := say.Values{"from": before.asIndex(), "to": after.asIndex(), "index": say.Index(after.at, after.index+1),
+		"committer": say.Node(r, proof[0].At.Lane.Node), "id": say.ID(r, proof[0].At.Lane.Node)}
+	lines := append([]MarkedLine{mark(before.at, "its log ends at index {from}"), mark(after.at, "then at index {to}")}, proof...)
+	r.blame(committedTruncated, after.at, term, values, lines...)
 }
 
 // proveCommitted returns the lines that show a node's entry to be committed when a truncation removes it: the node's own commit, or
 // its acknowledgment and the commit of the leader that it still follows.
-func (n *node) proveCommitted(truncation *line, index model.Index) []markedLine {
+func (n *node) proveCommitted(truncation *line, index model.Index) []MarkedLine {
 	if reached, _ := n.lane.CommitAt(truncation.at.I); reached >= index {
 		if commit := n.lane.CommitBetween(n.Begin, truncation.at.I, index); commit.OK() {
-			return []markedLine{mark(commit, "it had committed entry {index}")}
+			return []MarkedLine{mark(commit, "it had committed entry {index}")}
 		}
 	}
 	if n.held.index < int64(index) || n.held.term != n.term.value || n.lane.Prints(timeline.In, model.MsgApp) == 0 {
@@ -195,7 +209,7 @@ func (n *node) proveCommitted(truncation *line, index model.Index) []markedLine 
 
 	if ten := n.findTenure(n.held.at.Event().To, n.held.term); ten != nil {
 		if commit := ten.Lane.CommitBetween(ten.Begin-1, ten.End, index); commit.OK() {
-			return []markedLine{mark(commit, "leader {committer} commits entry {index}"), mark(n.held.at, "it had acknowledged that entry")}
+			return []MarkedLine{mark(commit, "leader {id} commits entry {index}"), mark(n.held.at, "it had acknowledged that entry")}
 		}
 	}
 	return nil

@@ -11,6 +11,7 @@ import (
 
 // A survey is what the logs of a run can prove.
 type survey struct {
+	hasEachStep  bool // a tracer has logged each step, in the critical section that takes it
 	isLoose      bool // an author has placed the lines
 	sharesTerms  bool // the system lets a term have several leaders
 	hasLateLines bool // a stopped instance may go on logging under the name of its successor
@@ -32,6 +33,7 @@ func (r *run) surveyLogs() {
 	r.patience = r.shows.Patience()
 	r.IsOfProgram = !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Len() > 1 && !r.shows.IsOfProgram(l) })
 	r.IsOnLibrary = r.shows.Library != model.UnknownSystem || r.shows.IsOnReadyLibrary()
+	r.hasEachStep, r.logEndKind = r.shows.HasEachStep(), r.shows.LogEndKind()
 	r.isLoose = r.shows.Any(func(log shows.Log) bool { return log.IsLoose })
 	r.sharesTerms = r.shows.Any(func(log shows.Log) bool {
 		pack := r.options.Packs.Find(log.System)
@@ -47,7 +49,7 @@ func (r *run) surveyLogs() {
 		r.firstTerm = 0
 	}
 
-	r.showsSnapshots = r.logs(timeline.In, model.MsgSnap)
+	r.showsSnapshots = r.hasEachStep || r.logs(timeline.In, model.MsgSnap)
 	r.showsReceivedAppends = r.logs(timeline.In, model.MsgApp)
 
 	hasRestarts := t.Life > 0 || slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return len(l.Incarnations) > 1 })
@@ -98,9 +100,12 @@ func (r *run) proveComplete(from int, needs timeline.Proof) timeline.AbsenceProo
 // proveNoMessage decides whether it counts that no line shows a message between a position of a log and the line that needs one.
 func (r *run) proveNoMessage(from int, needs timeline.Proof) timeline.AbsenceProof {
 	p := r.patience
-	p.MayBeSampled = r.mayBeSampled(needs.Lane)
+	p.MayBeSampled = !r.isNumbered(needs) && r.mayBeSampled(needs.Lane)
 	return r.proveEach(timeline.Expectation{Due: needs, Log: needs.Lane, From: from, To: needs.I}, p, model.Sent, model.Received)
 }
+
+// isNumbered reports whether a line is of a tracer that numbers its lines, so that each missing one shows.
+func (r *run) isNumbered(p timeline.Proof) bool { return r.hasEachStep && p.Event().Trace.Seq != 0 }
 
 // proveEach returns the proof that lines of all of some kinds are missing, or else the first that fails.
 func (r *run) proveEach(e timeline.Expectation, p timeline.Patience, kinds ...model.Kind) (proof timeline.AbsenceProof) {

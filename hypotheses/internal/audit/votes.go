@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -16,7 +17,13 @@ import (
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
 var doubleVote = &invariant{
-	Rule: &rules.DoubleVote.Rule, Needs: stage.Votes | stage.Receipts,
+	Rule: &rule.Rule{
+		Name: causes.DoubleVote, Part: rules.VotePart, Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
+		Title: "vote at most once per term",
+		Step:  "Record each vote in votedFor, grant none to another candidate while it is set, and reset it only when the term increases",
+		Paper: "figure 2, RequestVote",
+	},
+	Needs:    stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true,
 	Says: "{node} voted for {first} and for {second} in term {term}",
 }
@@ -27,8 +34,8 @@ var doubleVote = &invariant{
 //	starting node   term=4
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
 var voteRepeated = &invariant{
-	Rule: &rules.VoteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
-	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Rule: voteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
+	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage, CausedBy: []*invariant{voteNotSaved},
 	Says: "{node} lost its vote in a restart: in term {term} it voted for {first} before the restart and for {second} after it",
 }
 
@@ -38,9 +45,15 @@ var voteRepeated = &invariant{
 //	received message peer=3 type=RequestVote last_log_index=6 last_log_term=1
 //	sending message  peer=3 type=RequestVoteReply granted=true
 var staleLogVote = &invariant{
-	Rule: &rules.StaleLogVote.Rule, OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
+	Rule: &rule.Rule{
+		Name: causes.StaleLogVote, Part: rules.VotePart, Cause: causes.StaleLogVote, IsMust: true, IsUnsafe: true,
+		Title: "vote only for a log that is at least as up to date",
+		Step:  "Compare lastLogTerm, then lastLogIndex, with the voter's own last entry before every vote, also for a higher term",
+		Paper: "section 5.4.1",
+	},
+	OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
 	Severity: Unsafe, Violation: causes.StaleLogVote, SuitsAnyLog: true, OnLibrary: checkStorage,
-	CausedBy: []*invariant{acceptRetracted, committedTruncated},
+	CausedBy: []*invariant{acceptRetracted, committedTruncated, needlessTruncation},
 	Says: "{node} voted for {candidate}, which gave index {last}[[ of term {last.term}]] as its last entry, " +
 		"although the voter had index {own} of term {own.term}",
 }
@@ -131,6 +144,11 @@ func (n *node) answerVote(l *line, k *link) {
 		return
 	}
 
+	// Many programs put the elected leader into votedFor. A trace shows that a late vote for it comes after its appends.
+	if n.hasEachStep && n.leader.term == term && n.leaderID == l.To {
+		return
+	}
+
 	if l.To == n.id { // only a candidate answers itself, and any other such line has the wrong peer
 		if n.ownTerm == term {
 			n.voteForItself(term, l.at)
@@ -147,6 +165,10 @@ func (n *node) answerVote(l *line, k *link) {
 		n.grants = append(n.grants, grant{k.asks.first, l.at, term, log})
 	}
 
+	if n.hasEachStep { // a statement may be logged long after its step
+		n.usedTerm.raise(term, l.at)
+	}
+
 	n.lastVote.raise(term, l.at)
 	n.castVote(ballot{n.id, term}, vote{l.To, l.at})
 	if n.ownVote.value == term {
@@ -154,10 +176,11 @@ func (n *node) answerVote(l *line, k *link) {
 	}
 }
 
-// isLostInCrash reports whether a Ready loop created a response, and its node restarted before anything shows that it was sent.
+// isLostInCrash reports whether a response may never have left, because its node restarted. A Ready loop logs one as it is created, and
+// a test discards those of a node whose storage it has already copied.
 func (n *node) isLostInCrash(l *line) bool {
 	_, hi := n.lane.Bounds()
-	return n.lane.Shows(model.Ready) > 0 && n.End < hi && !n.timeline.HasLeft(l.at)
+	return (n.hasEachStep || n.lane.Shows(model.Ready) > 0) && n.End < hi && !n.timeline.HasLeft(l.at)
 }
 
 // countVote reads a vote in the candidate's log.
@@ -175,8 +198,19 @@ func (n *node) countVote(l *line, k *link) {
 }
 
 func (n *node) saveVote(l *line) {
+	if !n.options.Traced.Has(stage.Assignments) {
+		n.checkSavedTerm(l)
+	}
+	n.noteOwnTerm(l)
 	if l.Has(model.HasVote) && l.Vote == n.id {
 		n.voteForItself(l.term(), l.at)
+	}
+}
+
+// noteOwnTerm reads a line with the node's term. A trace has it before any request that arrives later is handled.
+func (n *node) noteOwnTerm(l *line) {
+	if n.hasEachStep {
+		n.usedTerm.raise(l.term(), l.at)
 	}
 }
 
@@ -190,13 +224,38 @@ func (n *node) voteForItself(term int64, at timeline.Proof) {
 	}
 }
 
+// findClearing returns the line of a trace with which a node resets a vote within its term, between the line of that vote and a later one.
+func (n *node) findClearing(voted, until timeline.Proof) timeline.Proof {
+	kind := model.HardStateSaved
+	if n.options.Traced.Has(stage.Assignments) {
+		kind = model.State
+	}
+
+	cast, isShown := n.lane.Last(kind, voted.I+1)
+	if !n.hasEachStep || !isShown || new(lineAt(cast)).isWithoutVote() {
+		return timeline.Proof{}
+	}
+
+	for _, p := range n.lane.All(kind, voted.I, until.I) {
+		if l := lineAt(p); l.isWithoutVote() && l.Term == cast.Event().Term {
+			return p
+		}
+	}
+	return timeline.Proof{}
+}
+
+// ownVoteIgnored is the advice for a [doubleVote] of a candidate, whose campaign may not have recorded its own vote.
+var ownVoteIgnored = &invariant{Rule: doubleVote.Rule, OtherPart: rules.CampaignPart}
+
 func (n *node) reportOwnVote(granted, second timeline.Proof) {
 	if n.sharesTerms || n.lane.Adrift {
 		return
 	}
 	values := say.Values{"first": say.Words("itself"), "second": say.Node(n, granted.Event().To), "term": n.ownVote.asTerm()}
-	n.blame(doubleVote, second, n.ownVote.value, values,
+	b := newBreach(doubleVote, second, n.ownVote.value, values,
 		mark(n.ownVote.at, "a vote for itself in term {term}"), mark(granted, "a vote for {second}"))
+	b.Advice, b.Site = ownVoteIgnored, n.findClearing(n.ownVote.at, second)
+	n.report(b)
 }
 
 func (n *node) castVote(b ballot, second vote) {
@@ -223,9 +282,13 @@ func (n *node) castVote(b ballot, second vote) {
 		broken, restart = voteRepeated, own.Proof(n.Begin)
 	}
 
-	n.report(Breach{invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
+	var cleared timeline.Proof
+	if own == n.lane && first.at.Lane == own {
+		cleared = n.findClearing(first.at, second.at)
+	}
+	n.report(Breach{invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Site: cleared, Term: model.Term(b.term),
 		values: say.Values{"first": say.Node(n, first.candidate), "second": say.Node(n, second.candidate), "term": say.Term(second.at, b.term)},
-		Lines: []markedLine{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
+		Lines: []MarkedLine{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
 			mark(second.at, "a vote for {second} in term {term}")}})
 }
 
@@ -253,6 +316,8 @@ func (r *run) isCandidateBehind(request *line, own entry) bool {
 	stated := entry{term: request.logTerm(), index: request.index()}
 	c := r.campaigns[ballot{request.From, request.term()}]
 	switch {
+	case r.lineage != nil && c != nil && c.least.term != unknown: // both logs are known
+		return stated.isBehind(own) && c.least.isBehind(own)
 	case stated.index <= 0:
 		return c != nil && c.isEmpty && stated.index == 0
 	case c != nil && !c.least.isBehind(own):

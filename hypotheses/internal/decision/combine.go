@@ -5,14 +5,13 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -20,7 +19,7 @@ import (
 type Evidence struct {
 	Options check.Options
 	Logs    *logs.Findings
-	Paper   *replay.Result   // nil unless the group is the trace of a hand-written Raft
+	Paper   *traced.Result   // nil unless the group is the trace of a hand-written Raft
 	Calls   *contract.Result // nil unless it is a trace of calls
 
 	Facts    *check.Calls    // what Calls describes; nil if the library's contract is not known
@@ -74,22 +73,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) model.Group {
 		}
 	}
 
-	var roles map[string]model.Role
-	if ev.trustsReplay() {
-		roles = ev.Paper.Roles
-	}
-	g.Nodes = slices.Clone(found.Nodes)
-	for i, n := range g.Nodes {
-		if role, ok := roles[n.Node]; ok {
-			g.Nodes[i].Role = role.String()
-		}
-	}
-
-	g.Members = slices.Clone(found.Members)
-	if roles != nil {
-		g.Members = members.Lanes{Timeline: found.Timeline, Patience: found.Patience, Voters: found.Voters, Nodes: found.Nodes,
-			Roles: roles}.Table()
-	}
+	g.Nodes, g.Members = slices.Clone(found.Nodes), slices.Clone(found.Members)
 	markSilentMembers(&g)
 	return g
 }

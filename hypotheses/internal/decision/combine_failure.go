@@ -3,8 +3,8 @@ package decision
 import (
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -38,7 +38,7 @@ func (ev *Evidence) combineFailure(g model.Group) model.Group {
 // areBreachesAside reports whether all violations of a group are breaches that are not unsafe, and cannot have caused a failure.
 func areBreachesAside(g *model.Group, f *model.TestFailure) bool {
 	return !slices.ContainsFunc(g.Violations, func(v model.Violation) bool {
-		isAside := func(d model.Deviation) bool { return generic.Deref(d.Cause) == v.Name && !replay.CanCause(&d, f) }
+		isAside := func(d model.Deviation) bool { return generic.Deref(d.Cause) == v.Name && !traced.CanCause(&d, f) }
 		return v.Unsafe || !slices.ContainsFunc(g.Breaches(), isAside)
 	})
 }

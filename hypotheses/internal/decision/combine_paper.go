@@ -4,24 +4,25 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// "Paper" stands for a hand-written Raft, whose trace package replay checks against the rules of the Raft paper. Two judges read
+// "Paper" stands for a hand-written Raft, whose trace package traced checks against the rules of the Raft paper. Two judges read
 // such a trace: ev.Logs has the stalls that its messages show, and ev.Paper the rules that were broken.
 
 // combinePaper is [Combine] for the trace of a hand-written Raft outside a test. Its partitions and crashes are real: the five
-// hypotheses say where writes stop, and the replay says why.
+// hypotheses say where writes stop, and a broken rule says why.
 func combinePaper(ev *Evidence) model.Group {
 	g := ev.newGroup(ev.Logs)
 	_, e := answer.MainFinding(&g)
-	if stall := ev.addReplay(&g); stall != nil {
+	if stall := ev.addTrace(&g); stall != nil {
 		e.Causes = check.PutFirst(e.Causes, stall.Causes)
 	}
 
@@ -44,7 +45,7 @@ func combinePaperTest(ev *Evidence) model.Group {
 	if !ev.Paper.IsExplained() {
 		noteStagedStall(&g, ev.Logs.StagedStalls, ev.Paper.Ending)
 	}
-	if stall := ev.addReplay(&g); stall != nil {
+	if stall := ev.addTrace(&g); stall != nil {
 		e := check.NewEpisode(stall)
 		e.Basis = ev.Paper.StallBasis
 		g.Episodes = slices.Insert(g.Episodes, 0, e)
@@ -62,7 +63,7 @@ func combinePaperTest(ev *Evidence) model.Group {
 	return g
 }
 
-// A testEnding relates a stall to the state in which a test left its cluster, as replay.Ending does.
+// A testEnding relates a stall to the state in which a test left its cluster, as traced.Ending does.
 type testEnding interface {
 	IsInjected(*model.Episode) bool
 	NeedsElection(*model.Episode) bool
@@ -72,13 +73,13 @@ type testEnding interface {
 // A paperStaging is what the trace of a hand-written Raft's test has staged.
 type paperStaging struct {
 	ending       testEnding
-	isExplained  bool // the replay has found why the test failed, and reports that stall itself
+	isExplained  bool // a broken rule explains the failure, and has its own stall
 	hidesCommits bool
 }
 
-// StagingOfPaper returns what a test has staged, by the replay of its trace.
-func StagingOfPaper(paper *replay.Result, o check.Options) check.Staging {
-	return paperStaging{paper.Ending, paper.IsExplained(), o.HidesCommits}
+// StagingOfPaper returns what a test has staged, by its trace.
+func StagingOfPaper(paper *traced.Result, o check.Options) check.Staging {
+	return paperStaging{paper.Ending, paper.IsExplained(), o.Hidden.Has(stage.Commits)}
 }
 
 func (s paperStaging) Expects(e *model.Episode, origin check.Origin) bool {
@@ -105,9 +106,9 @@ func noteStagedStall(g *model.Group, stalls []model.Episode, ending testEnding) 
 	}
 }
 
-// addReplay adds the deviations and violations of the replay to g. It returns the stall that the first deviation causes, or nil.
-func (ev *Evidence) addReplay(g *model.Group) *check.Result {
-	if !ev.trustsReplay() {
+// addTrace adds the deviations and violations of the trace to g. It returns the stall that the first deviation causes, or nil.
+func (ev *Evidence) addTrace(g *model.Group) *check.Result {
+	if !ev.trustsTrace() {
 		return nil
 	}
 
@@ -117,8 +118,8 @@ func (ev *Evidence) addReplay(g *model.Group) *check.Result {
 	return ev.Paper.Stall
 }
 
-// trustsReplay reports whether there is a replay, and its model has not taken several processes for one node.
-func (ev *Evidence) trustsReplay() bool {
+// trustsTrace reports whether the rules have checked a trace, and have not taken several processes for one node.
+func (ev *Evidence) trustsTrace() bool {
 	return ev.Paper != nil &&
 		!slices.ContainsFunc(ev.Logs.Violations, func(v model.Violation) bool { return v.Name == causes.DuplicateID })
 }

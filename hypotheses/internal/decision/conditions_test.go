@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
@@ -221,7 +222,7 @@ var steps = map[string]step{
 	"areBreachesAside": func(s *scene) any { return areBreachesAside(&s.Group, s.Group.TestRun.Failure) },
 	"paperExpects": func(s *scene) any {
 		origin := map[bool]check.Origin{true: check.OwnError}[s.HasFailed]
-		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.Evidence.Options.HidesCommits}.Expects(s.episode(), origin)
+		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.Evidence.Options.Hidden.Has(stage.Commits)}.Expects(s.episode(), origin)
 	},
 	"isAboutViolation": func(s *scene) any {
 		v, _ := findSubject(&s.Group)

@@ -17,7 +17,7 @@ func findInStacks(g *model.Group, logs *model.Findings) model.Findings {
 	switch isMerged := slices.ContainsFunc(deviations, testfail.IsFromStacks); {
 	case isMerged && deviations[0].Explains, !isMerged && len(fresh) == 0:
 		return *logs
-	case isMerged: // by the replay of a hand-written Raft
+	case isMerged: // with the trace of a hand-written Raft
 		fresh = nil
 	default:
 		deviations = mergeStacks(g, logs, fresh)

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/traced"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
@@ -89,7 +89,7 @@ func hasNoLineOfTest(g *model.Group) bool {
 func listLimitsOfTest(g *model.Group, first lead, found *model.Findings) []string {
 	switch e := first.episode; {
 	case !isJudgedByFailure(g):
-	case first.breach != nil && !replay.CanCause(&found.Deviations[0], g.TestRun.Failure):
+	case first.breach != nil && !traced.CanCause(&found.Deviations[0], g.TestRun.Failure):
 		return []string{answer.Say("test-other-cause", phrase.Values{})}
 	case e != nil && isLoss(*e) && generic.Deref(e.Explanation).Deviation == nil:
 		return []string{answer.Say("test-drops", phrase.Values{})}

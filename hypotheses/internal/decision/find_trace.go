@@ -73,7 +73,7 @@ func (dc *Decider) findInDeviation(g *model.Group, d *model.Deviation) model.Fin
 		others = []model.Finding{dc.FindingOfEpisode(g, e)}
 	case !g.TestRun.Outcome.IsFinished(): // the deviation is the reason for the hypothesis that fails
 		symptom, cause.Summary = dc.FindSymptom(g, answer.IndexOf(g, e), dc.HeadlineAfter(g, e)), d.Summary
-	default: // the replay has put the stall that the deviation causes first
+	default: // package traced has put the stall that the deviation causes first
 		symptom.Episode, symptom.Point = new(0), cmp.Or(generic.Deref(g.Episodes[0].FailurePoint), g.Episodes[0].MemberPoint)
 	}
 

@@ -17,7 +17,7 @@
 //	fill_entry.go    a stuck entry in the timelines, which entry.go follows to each voter and back
 //	fill_report.go   an episode or the ledgers of a group
 //	fill_trace.go    the last write of a trace, and a loss that the probes saw
-//	fill_replay.go   the messages that a replay has counted while a rule was broken
+//	fill_rule.go     the messages that a trace shows while a rule was broken
 //
 // A judge that has no entry to follow, as with a frozen loop or openraft's log, states in its episode where it sees writes stop.
 // That only fails one gate of the episode's path. Decide confirms the hypothesis, or leaves it open if an earlier step is not shown.

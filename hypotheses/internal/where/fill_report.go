@@ -122,8 +122,8 @@ func OfEpisode(g *model.Group, e *model.Episode, point string) *Path {
 	p.isOfMinority = p.episode.MemberPoint != ""
 
 	switch {
-	case stop != nil && p.isOfReplay():
-		p.fillFromReplay()
+	case stop != nil && p.isOfTracedRule():
+		p.fillFromRule()
 	case p.followsEntry():
 		p.fillFromFollowers(stop)
 	default:

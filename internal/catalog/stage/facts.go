@@ -27,7 +27,17 @@ const (
 	AppliedHashes
 	DeclaredVoters
 	ResultIndexes
+
+	// Only a tracer shows these.
+
+	States      // each change of the term and the vote
+	LogEnds     // each change of a log's last entry
+	Saves       // each write to stable storage
+	Assignments // those changes as they are made in memory, and not only as they are saved
 )
+
+// OfTracers are the facts that no statement shows.
+const OfTracers = States | LogEnds | Saves | Assignments
 
 // factTexts completes "log ...", in the order of the facts.
 var factTexts = [...]string{

@@ -3,7 +3,6 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -24,7 +23,7 @@ type auditor struct {
 	earlySuccess *model.Deviation // see [Findings]
 }
 
-// run audits the next life. On a trace, the rules of the paper or of the library's contract take the place of the invariants.
+// run audits the next life. Package traced audits the trace of a hand-written Raft, and a library's has the rules of its contract.
 func (a *auditor) run(in *input) {
 	if a.isOfTrace = in.shows.HasEachCall() || in.shows.HasEachStep(); a.isOfTrace {
 		in.audit = audit.RunOnTrace(in.timeline, in.shows, &in.options)
@@ -104,16 +103,8 @@ func (in *input) quoteBreach(b *audit.Breach) (quotes []model.Quote) {
 }
 
 func (in *input) describeBreach(b *audit.Breach) model.Deviation {
-	d := model.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
-		Node: in.NodeName(b.Nodes[0]), Nodes: formatIDs(in, b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
-		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary), Certainty: b.Certainty, Basis: b.Basis}
-	for _, part := range b.Advice.Parts() {
-		d.Parts = append(d.Parts, string(part))
-	}
-
-	if b.Violation != "" {
-		d.Cause = new(b.Violation)
-	}
+	d := b.Describe(in, in.audit.IsOnLibrary)
+	d.Nodes, d.Proof = formatIDs(in, b.Nodes), in.quoteBreach(b)
 	if in.options.Text != nil && !b.IsHarm {
 		d.Location = owed.LocateStatement(b.At, in.options.Text)
 		d.IsNear = d.Location != nil

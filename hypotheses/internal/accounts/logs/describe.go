@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -36,7 +37,7 @@ func (in *input) describe() cluster {
 		Voters:         in.allVoters(),
 		Ledgers:        in.timeline.Summary(),
 		IsInstrumented: in.isInstrumented(),
-		HidesCommits:   in.options.HidesCommits,
+		HidesCommits:   in.options.Hidden.Has(stage.Commits),
 	}
 	c.IsCommitStatic = slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {

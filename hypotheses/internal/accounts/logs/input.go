@@ -65,6 +65,9 @@ func Patience(t *timeline.Timeline, o check.Options) timeline.Patience {
 	return newInput(t, o).patience
 }
 
+// Voters returns the final voters of one life of a group.
+func Voters(t *timeline.Timeline, o check.Options) timeline.Voters { return newInput(t, o).allVoters() }
+
 // assume records an assumption about the logging, which a span inherits if p is its first evidence. An empty one is
 // ignored.
 func (in *input) assume(assumption string, p timeline.Proof) {

@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/unfinished"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -17,21 +17,21 @@ import (
 )
 
 // overdueWork maps each kind of unfinished work to the fault that it proves once it is overdue.
-var overdueWork = map[replay.Work]struct {
+var overdueWork = map[unfinished.Kind]struct {
 	mistake, cause string
 	point          *catalogue.Hypothesis
 }{
-	replay.FirstAppend: {"leader-never-appends", causes.LeaderStalled, catalogue.NoBroadcast},
-	replay.Apply:       {"apply-pending", causes.StateMachineBlocked, catalogue.ApplyStalled},
-	replay.CatchUp:     {"member-behind", causes.FollowerLagging, nil},
+	unfinished.FirstAppend: {"leader-never-appends", causes.LeaderStalled, catalogue.NoBroadcast},
+	unfinished.Apply:       {"apply-pending", causes.StateMachineBlocked, catalogue.ApplyStalled},
+	unfinished.CatchUp:     {"member-behind", causes.FollowerLagging, nil},
 }
 
 // findUnfinished returns the work that is pending at the end of a library's trace, or nil. A test that passed has stopped on purpose.
-func (in *input) findUnfinished() *replay.Unfinished {
+func (in *input) findUnfinished() *unfinished.Work {
 	if in.timeline.Life != in.timeline.Lives-1 || in.test == model.TestPassed || !in.isLibraryTrace() {
 		return nil
 	}
-	return replay.FindUnfinished(in.timeline, in.patience)
+	return unfinished.Find(in.timeline, in.patience)
 }
 
 // findOverdueWork looks for such work that has made no progress for too long. Some kinds then show a mistake.
@@ -45,7 +45,7 @@ func (in *input) findOverdueWork() []*span {
 		return one(in.newUnproven(u.Since, u.Absence, u.Missing, catalogue.Points))
 	}
 
-	fault, isMistake := overdueWork[u.Work]
+	fault, isMistake := overdueWork[u.Kind]
 	if !isMistake {
 		return one(in.suspectPendingWork(u))
 	}
@@ -64,18 +64,18 @@ func (in *input) findOverdueWork() []*span {
 // findPendingWork prevents a healthy verdict for work that is not yet overdue.
 func (in *input) findPendingWork() []*span {
 	u := in.findUnfinished()
-	if u == nil || u.Work == replay.CatchUp && in.hasResults() { // the account of members says that it is catching up
+	if u == nil || u.Kind == unfinished.CatchUp && in.hasResults() { // the account of members says that it is catching up
 		return nil
 	}
 	return one(in.suspectPendingWork(u))
 }
 
-func (in *input) quoteUnfinished(u *replay.Unfinished) []model.Quote {
+func (in *input) quoteUnfinished(u *unfinished.Work) []model.Quote {
 	return check.AddQuotes(in.cite(u.Since, "pending from here on"), in.cite(u.Until, "the log ends here")...)
 }
 
 // suspectPendingWork returns the open span for work that proves no fault.
-func (in *input) suspectPendingWork(u *replay.Unfinished) *span {
+func (in *input) suspectPendingWork(u *unfinished.Work) *span {
 	r := in.newMistake("work-pending", "", nil, u.Since, nil, u.Says)
 	step := r.Remedy
 	r.SuspectAny(catalogue.Points, in.quoteUnfinished(u), "add more of the logs")
@@ -87,7 +87,7 @@ func (in *input) suspectPendingWork(u *replay.Unfinished) *span {
 	r.State = check.Down
 	r.Causes = nil
 	r.IsTentative = !u.IsOverdue
-	if u.Work == replay.Commit {
+	if u.Kind == unfinished.Commit {
 		r.Index = in.reportIndex(u.Index)
 	}
 	return r
@@ -101,7 +101,7 @@ func (in *input) findLostCommits() []*span {
 		return nil
 	}
 
-	commit, committed, restart := replay.FindLostCommits(in.previous, in.timeline)
+	commit, committed, restart := unfinished.FindLostCommits(in.previous, in.timeline)
 	if commit == 0 {
 		return nil
 	}
@@ -126,7 +126,7 @@ func (in *input) noteEmptyRestart() (notes []model.Note) {
 		return nil
 	}
 
-	if commit, committed, restart := replay.FindLostCommits(in.previous, in.timeline); commit > 0 {
+	if commit, committed, restart := unfinished.FindLostCommits(in.previous, in.timeline); commit > 0 {
 		notes = append(notes, model.Note{Name: answer.RestartedEmpty,
 			Summary: say.Format("the nodes started again with empty logs[[ after entry {} had committed]]: "+
 				"that is a new run, or their state is not durable", sayIndex(committed, commit)),

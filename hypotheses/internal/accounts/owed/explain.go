@@ -34,7 +34,7 @@ func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanat
 
 	var lacking stage.Facts
 	for _, r := range rules.InOrderOfCause {
-		test := r.InLogs
+		test := r.Check
 		if test.Explains&s.Steps == 0 || !test.Suits(s) {
 			continue
 		}
@@ -102,7 +102,7 @@ func (j *Judge) ExplainPast(e *model.Episode) (d *model.Deviation, says string) 
 	s := j.newSymptom(e, nil)
 	s.Until = findTime(s.Log, model.Position{Source: e.EndAt.Source, Line: e.EndAt.Line}, 0)
 	for _, r := range rules.InOrderOfCause {
-		if !s.IsOver() || !r.InLogs.ExplainsPast || !s.CanTest(r) {
+		if !s.IsOver() || !r.Check.ExplainsPast || !s.CanTest(r) {
 			continue
 		}
 		if c := s.Test(r); c != nil {
@@ -188,12 +188,21 @@ func findSteps(e *model.Episode) (steps rules.Steps) {
 	return steps
 }
 
-func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom {
+// Recent returns the newest lines of the nodes.
+func (j *Judge) Recent() *recent.Log {
 	if j.recent == nil {
 		j.recent = recent.Read(j.t, j.voters, j.grace, j.patience)
+		j.recent.Facts = (j.recent.Facts | j.options.Traced) &^ j.options.Hidden
+		if j.options.IsCommitExclusive {
+			j.recent.LowerCommits()
+		}
 	}
+	return j.recent
+}
 
-	log := j.recent
+// newBlankSymptom returns a symptom at the end of the logs, without its steps and its nodes.
+func (j *Judge) newBlankSymptom() *rules.Symptom {
+	log := j.Recent()
 	s := &rules.Symptom{Log: log, VotersAt: j.config.At, Library: j.shows.Library, Since: log.Due() - j.grace}
 	s.IsOnLibrary = s.Library != model.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
 	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != model.UnknownSystem || len(log.All.Sent()) > 0)
@@ -202,6 +211,13 @@ func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom 
 		return j.hasRules && generic.Deref(j.findOwnError(s, f)).isCrash // the checks of a loop report its crashes themselves
 	}
 	s.Reign, s.Breaches = log.LastReign(), j.listBreaches(log)
+	s.LogEndKind = j.shows.LogEndKind()
+	return s
+}
+
+func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom {
+	s := j.newBlankSymptom()
+	log := s.Log
 
 	var involved []string
 	if v != nil {
@@ -296,7 +312,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) (d *mo
 		values["count"] = say.Format("at least {}", f.Values["count"])
 	}
 
-	worded, facts := r.ForLogs(s, f), rule.Facts{Library: s.Library, Nodes: names, Values: values}
+	worded, facts := r.ForFinding(s, f), rule.Facts{Library: s.Library, Nodes: names, Values: values}
 	d = &model.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: model.Likely,
 		Basis: f.FindBasis(), Summary: worded.Describe(facts), NextStep: facts.Fill(worded.NextStep(s.Library))}
 	if len(names) > 0 {

@@ -43,7 +43,7 @@ func (j *Judge) newFailure() *failedTest {
 	if j.options.Test != model.TestFailed || !j.hasRules || j.t.Resolution() > longestDelivery {
 		return nil
 	}
-	log := recent.Read(j.t, j.voters, j.grace, j.patience)
+	log := j.Recent()
 	if !log.Facts.Has(stage.Sends | stage.Receipts) {
 		return nil
 	}

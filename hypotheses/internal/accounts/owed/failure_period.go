@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A test does not log the faults that it injects, so they are inferred from the starts, the stops and the messages that do not arrive.
+// Most tests do not log the faults that they inject, so those are inferred from the starts, the stops and the messages that do not arrive.
 
 const (
 	// longestDelivery is the time after which a message counts as lost. It spans a few heartbeats, so that a test's random loss of
@@ -98,6 +98,18 @@ func findFailure(log *recent.Log) time.Duration {
 func (j *Judge) findLastPeriod(log *recent.Log) period {
 	p := period{begin: log.All[0].At, first: log.All[0], end: findFailure(log)}
 	lines := log.All.Until(p.end)
+
+	// A tracer may record the faults. The messages that a test drops or delays at random are then no partition.
+	if injected := lines.Of(model.Injected).Last(); injected != nil {
+		p.beginAt(injected)
+		p.beginAt(lines.Of(model.Booted, model.Stopped).Last())
+		p.connected = generic.Filter(j.voters, func(n model.NodeID) bool {
+			last := log.Of(n).Until(p.end).Last()
+			return last != nil && last.Kind != model.Stopped && recent.FindInjected(last.Proof.Lane, last.Proof.I+1) == ""
+		})
+		return p
+	}
+
 	links := followRoutes(lines)
 	p.connected = j.findConnected(log, links, p.end)
 

@@ -46,7 +46,7 @@ type Judge struct {
 
 	offsets  map[*timeline.Lane]time.Duration // see align
 	shutdown map[*timeline.Lane]int           // see endOf
-	recent   *recent.Log                      // see newSymptom
+	recent   *recent.Log                      // see Recent
 }
 
 // NodeName implements [model.Namer].
@@ -68,7 +68,8 @@ const (
 func New(t *timeline.Timeline, config timeline.Voters, o check.Options, p timeline.Patience, breaches []*audit.Breach) *Judge {
 	j := &Judge{breaches: breaches, patience: p,
 		t: t, options: o, config: config, voters: config.All(), shows: shows.Of(t.Lanes, &o), grace: leastGrace, hasRules: true}
-	if !slices.ContainsFunc(t.Lanes, showsWork) || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == model.TestPassed {
+	hasWork := j.shows.HasEachStep() || slices.ContainsFunc(t.Lanes, showsWork)
+	if !hasWork || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == model.TestPassed {
 		return nil
 	}
 

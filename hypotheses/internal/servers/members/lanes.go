@@ -15,9 +15,6 @@ type Lanes struct {
 	Voters   timeline.Voters
 	Nodes    []model.NodeState // one for each of Timeline.Nodes; they give the last indexes
 
-	// Roles are those of a replayed trace, by node. They come first: without role lines, the timeline takes a defeated
-	// candidate for one until the end.
-	Roles   map[string]model.Role
 	Silence Silence
 }
 
@@ -57,9 +54,6 @@ func (in Lanes) Table() model.Members {
 
 // findRole returns the role of a running node, or nil if it is unknown.
 func (in Lanes) findRole(n model.NodeID) *string {
-	if role, ok := in.Roles[in.Timeline.NodeName(n)]; ok {
-		return NameRole(role)
-	}
 	l := in.Timeline.Lane(n)
 	if l == nil {
 		return nil

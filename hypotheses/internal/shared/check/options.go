@@ -3,6 +3,7 @@ package check
 import (
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -50,8 +51,11 @@ type Options struct {
 
 	Probes *timeline.Probes // of a trace of calls; may be nil
 
-	// These are set for a trace that does not record such steps, so that their absence shows nothing.
-	HidesCommits, HidesApplies bool
+	// These are set for the trace of a hand-written Raft.
+	Traced stage.Facts // what it records on every occasion, even if there is none
+	Hidden stage.Facts // what it does not record, or with another meaning, so that no rule may rest on it
+
+	IsCommitExclusive bool // its commit index is that of the first entry which has not committed
 
 	SkipsExplainers bool // see hypotheses.Options
 
@@ -65,7 +69,7 @@ type TraceKind uint8
 // The kinds.
 const (
 	NoTrace    TraceKind = iota
-	PaperTrace           // the steps of a hand-written Raft, enough to replay them
+	PaperTrace           // each step of a hand-written Raft
 	CallTrace            // every call into a library
 )
 

@@ -51,12 +51,13 @@ func TestRulesFormatNothing(t *testing.T) {
 	for _, dir := range []string{
 		"../../accounts/logs",
 		"../../accounts/owed",
+		"../../accounts/traced",
+		"../../accounts/unfinished",
 		"../../audit",
 		"../../where",
 		"../../why/contract",
 		"../../why/follow",
 		"../../why/openraft",
-		"../../why/replay",
 		"../../why/rules",
 	} {
 		files, _ := filepath.Glob(filepath.Join(dir, "*.go"))

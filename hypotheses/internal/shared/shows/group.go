@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -86,8 +87,16 @@ func (g *Group) IsOnReadyLibrary() bool {
 	return !g.HasEachStep() && !g.IsOwnRaft()
 }
 
-// HasEachStep reports whether the lines are the steps of a hand-written Raft, enough to replay them.
+// HasEachStep reports whether the lines are the trace of a hand-written Raft, which has each of its steps.
 func (g *Group) HasEachStep() bool { return g.options.Trace == check.PaperTrace }
+
+// LogEndKind returns the kind of line that shows the last entry of a log: the change in memory if that is traced, and otherwise the save.
+func (g *Group) LogEndKind() model.Kind {
+	if g.options.Traced.Has(stage.Assignments) {
+		return model.LogRow
+	}
+	return model.Appended
+}
 
 // HasEachCall reports whether the lines are derived from every call into a library.
 func (g *Group) HasEachCall() bool { return g.options.Trace == check.CallTrace }
@@ -118,10 +127,10 @@ func (g *Group) reading() timeline.Reading {
 		r.Generic |= log.generic
 	}
 
-	if g.options.HidesCommits {
+	if g.options.Hidden.Has(stage.Commits) {
 		r.Hidden = append(r.Hidden, model.Committed)
 	}
-	if g.options.HidesApplies {
+	if g.options.Hidden.Has(stage.Applies) {
 		r.Hidden = append(r.Hidden, model.Applied)
 	}
 	return r
@@ -157,6 +166,10 @@ func (g *Group) IsOfProgram(l *timeline.Lane) bool {
 
 // HasLibraryLoop reports whether a lane has the inner steps of a library's loop.
 func (g *Group) HasLibraryLoop(l *timeline.Lane) bool {
+	if g.HasEachStep() {
+		return false
+	}
+
 	// Beside an author's statements, a state is read from one of the program's other lines.
 	showsState := l.Shows(model.State) > 0 && !g.Log(l).IsLoose
 	return showsState || l.Shows(model.Ready)+l.Shows(model.LogRow) > 0 || l.Tracer() != ""

@@ -36,6 +36,8 @@ type Line struct {
 	// isPaired is set for the Reply of an append whose last index is known. That outranks the response's own, which may be a wrong value.
 	isPaired bool
 
+	isOwnVote bool // see IsCandidacy
+
 	Term    int64
 	Index   int64 // as in [model.Message]; also that of a proposal, an applied entry, a snapshot, or the last at a start
 	LogTerm int64
@@ -78,6 +80,17 @@ func (l *Line) Lacks() (facts stage.Facts) {
 		need(stage.VoteLogs, l.LogTerm) // the index may be -1
 	}
 	return facts
+}
+
+// IsCandidacy reports whether a line shows that its node becomes a candidate: by its role, or by its vote for itself in a new term.
+func (l *Line) IsCandidacy() bool {
+	return l.Role == model.Candidate && l.Kind == model.RoleChanged || l.isOwnVote
+}
+
+// IsEndAt reports whether the last entry that a line shows may have an index and a term.
+func (l *Line) IsEndAt(index, term int64) bool {
+	hasBothTerms := index > 0 && IsLogged(term) && IsLogged(l.LogTerm)
+	return !IsLogged(index) || l.Index == index && (!hasBothTerms || l.LogTerm == term)
 }
 
 // HasEntries reports whether an append is known to carry an entry.

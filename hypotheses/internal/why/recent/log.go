@@ -28,6 +28,7 @@ type Log struct {
 	HasBlankHeartbeats bool
 
 	lines    map[model.NodeID]Lines
+	whole    *Log // see Among
 	timeline *timeline.Timeline
 	patience timeline.Patience
 }

@@ -1,6 +1,7 @@
 package recent
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 // gets the stop line of the test's teardown as a last line without a kind, so that it is seen to run.
 func (log *Log) Among(nodes []model.NodeID, failure time.Duration) *Log {
 	part := *log
-	part.End = failure
+	part.End, part.whole = failure, log
 	part.All = log.All.Until(failure).Where(func(l *Line) bool { return slices.Contains(nodes, l.Node) })
 
 	part.Reigns = nil
@@ -37,3 +38,6 @@ func (log *Log) Among(nodes []model.NodeID, failure time.Duration) *Log {
 	}
 	return &part
 }
+
+// Whole returns the log of all nodes, of which this one may be a part.
+func (log *Log) Whole() *Log { return cmp.Or(log.whole, log) }

@@ -83,7 +83,7 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 	lo = max(lo, hi-mostLines)
 
 	// The last line shows until when the node runs, whatever its kind.
-	isKept := func(i int) bool { return i == hi-1 || !stage.IsTurnOfLoop(l.Proof(i).Kind()) }
+	isKept := func(i int) bool { return i == hi-1 || log.patience.IsTrace || !stage.IsTurnOfLoop(l.Proof(i).Kind()) }
 	count := 0
 	for i := lo; i < hi; i++ {
 		if isKept(i) {
@@ -94,6 +94,7 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 	all, lines := make([]Line, 0, count), make(Lines, hi-lo)
 	var e model.Event
 	var at time.Duration
+	var ownTerm model.Term // of the last candidacy
 	for i := lo; i < hi; i++ {
 		if !isKept(i) {
 			continue
@@ -107,6 +108,10 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 		line := &all[len(all)-1]
 		line.Proof, line.At = l.Proof(i), at
 		lines[i-lo] = line
+
+		if log.patience.IsTrace && votesForItself(&e) && e.Term > ownTerm {
+			line.isOwnVote, ownTerm = true, e.Term
+		}
 	}
 
 	for pair := range l.Pairs(lo, hi) {
@@ -118,6 +123,12 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 		}
 	}
 	return slices.DeleteFunc(lines, func(line *Line) bool { return line == nil })
+}
+
+// votesForItself reads a line of a trace. The format writes 0 for no vote, so tracers omit a vote for node 0.
+func votesForItself(e *model.Event) bool {
+	isOfVote := e.Kind == model.State || e.Kind == model.HardStateSaved
+	return isOfVote && (e.Vote == e.Node || !e.Has(model.HasVote) && e.Node == model.NodeZero)
 }
 
 func newLine(e *model.Event) Line {
@@ -149,8 +160,10 @@ func newLine(e *model.Event) Line {
 		l.Peer = e.From
 	case model.SendFailed:
 		l.Peer = cmp.Or(e.Peer, e.To)
-	case model.Booted:
+	case model.Booted, model.LogRow:
 		l.Index = number(model.HasLast, uint64(e.Last))
+	case model.Appended:
+		l.Index, l.LogTerm, l.Term = number(model.HasLast, uint64(e.Last)), l.Term, Unknown
 	case model.EntryCommitted:
 		l.Kind, l.Commit = model.Committed, l.Index
 	}
@@ -195,6 +208,15 @@ func (log *Log) findOneSided() {
 			if len(lines) > 0 {
 				log.OneSided |= lacking
 			}
+		}
+	}
+}
+
+// LowerCommits converts the commit indexes of a program that counts the first entry which has not committed.
+func (log *Log) LowerCommits() {
+	for _, l := range log.All {
+		if l.Commit != Unknown {
+			l.Commit--
 		}
 	}
 }

@@ -24,13 +24,12 @@ var NoResponse = &Rule{
 	Rule: rule.Rule{
 		Name: "request-unanswered", Part: LockPart, Cause: causes.LoopStalled,
 		Title: "respond to each request",
-		Says:  "{Node} received {request} from {sender} and sent no response{elapsed}",
+		Says:  "{Node} received AppendEntries{which} from {sender} again and again, and sent no response",
 		Step:  "Look for a return without an unlock, a second lock, or a channel send or RPC while the lock is held",
 		Paper: "figure 2, rules for followers",
 	},
-	Stalls: NoLeader | UnstableLeaders | StuckWrite, Point: catalogue.NoResponse,
-	InLogs: &LogTest{Explains: Answered, Needs: stage.Sends | stage.Receipts, Find: forEachLink(findUnansweredAppends),
-		Says:   "{Node} received AppendEntries{which} from {sender} again and again, and sent no response",
+	Point: catalogue.NoResponse,
+	Check: &Check{Explains: Answered, Needs: stage.Sends | stage.Receipts, Find: forEachLink(findUnansweredAppends),
 		Step:   "In the AppendEntries handler, look for a return or an exception before the reply, and for a wait on a lock, a channel or a save",
 		Covers: []string{causes.AnswerNotSent, causes.StepError}},
 }
@@ -49,7 +48,8 @@ func findUnansweredAppends(k *link) *Finding {
 	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) {
 		return nil
 	}
-	if k.mayIgnoreHeartbeats(unanswered) {
+	returnsErrors := k.Facts.Has(stage.States) && len(k.own.Since(k.since).Of(model.StepFailed)) > 0 // a tracer logs those for a reply
+	if returnsErrors || k.mayIgnoreHeartbeats(unanswered) {
 		return nil
 	}
 	if len(k.leader.Since(unanswered[0].At+k.Grace/2).Received(model.MsgAppResp)) > len(replies) {
@@ -91,7 +91,7 @@ var slowResponse = &Rule{
 		Step:  "Time the save and the lock in the AppendEntries handler. If the disk is that slow, raise the timeout of the call",
 		Paper: "section 5.6",
 	},
-	InLogs: &LogTest{Explains: Delivered | Answered | Counted, Needs: stage.Sends | stage.Receipts, Find: forEachLink(findSlowResponses)},
+	Check: &Check{Explains: Delivered | Answered | Counted, Needs: stage.Sends | stage.Receipts, Find: forEachLink(findSlowResponses)},
 }
 
 func findSlowResponses(k *link) *Finding {
@@ -133,19 +133,6 @@ func findSlowResponses(k *link) *Finding {
 	return found
 }
 
-// OldTermAccepted requires a node to reject a request of an earlier term.
-var OldTermAccepted = &Rule{
-	Rule: rule.Rule{
-		Name: "old-term-accepted", Part: AppendPart, Cause: causes.TermMismatch, IsMust: true,
-		Title: "reject a request of an earlier term",
-		Says:  "{Node} accepted {request} of term {request.term} after seeing term {want.term}",
-		Step:  "Reject a request whose term is below currentTerm before changing any state",
-		Paper: "section 5.1",
-	},
-	Proof:  "the higher term",
-	Stalls: StuckWrite,
-}
-
 // WrongReplyTerm is broken where a follower accepts with an older term, which a correct leader ignores:
 //
 //	received message type=AppendEntries term=1 entries=1
@@ -158,9 +145,7 @@ var WrongReplyTerm = &Rule{
 		Step:  "Set the response's term to currentTerm on every return path",
 		Paper: "figure 2, AppendEntries and RequestVote",
 	},
-	Proof:  "the current term",
-	Stalls: NoLeader | StuckWrite,
-	InLogs: &LogTest{Explains: Counted, Needs: stage.AppendOutcomes, Find: forEachLink(findWrongReplyTerm)},
+	Check: &Check{Explains: Counted, Needs: stage.AppendOutcomes, Find: forEachLink(findWrongReplyTerm)},
 }
 
 func findWrongReplyTerm(k *link) *Finding {
@@ -188,19 +173,6 @@ func findWrongReplyTerm(k *link) *Finding {
 		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be {}", termOf(last))}}
 }
 
-// MismatchAccepted requires a node to reject an append that does not match the log.
-var MismatchAccepted = &Rule{
-	Rule: rule.Rule{
-		Name: "mismatch-accepted", Part: AppendPart, IsMust: true,
-		Title: "reject an append that does not match the log",
-		Says:  "{Node} accepted prevLogIndex {got.index} with prevLogTerm {got.term}, which {its|their} log lacks: it {want.ends}",
-		Step:  "Reject AppendEntries, heartbeats included, unless the log has an entry at prevLogIndex with prevLogTerm",
-		Paper: "figure 2, AppendEntries",
-	},
-	Proof: "the follower's log", Needs: CoversLog,
-	Stalls: StuckWrite,
-}
-
 // MatchRejected is broken where a follower rejects the end of its own log:
 //
 //	received message type=AppendEntries prev_log_index=0 prev_log_term=0 entries=1
@@ -209,15 +181,13 @@ var MatchRejected = &Rule{
 	Rule: rule.Rule{
 		Name: "match-rejected", Part: AppendPart, Cause: causes.Rejected,
 		Title: "accept an append that matches the log",
-		Says:  "{Node} rejected prevLogIndex {got.index} with prevLogTerm {got.term}, which matches {its|their} log",
+		Says:  "{Node} rejected prevLogIndex {got.index}, which {its|their} log has",
 		Step:  "Check the bounds of the consistency check at both ends of the log, and that success is set",
 		Paper: "figure 2, AppendEntries",
 	},
-	Proof: "the follower's log", Needs: CoversLog,
-	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findRejectedMatch),
-		Requires: []*Rule{WrongPrevTerm, SentBeyondLog},
-		Says:     "{Node} rejected prevLogIndex {got.index}, which {its|their} log has"},
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findRejectedMatch),
+		Requires: []*Rule{WrongPrevTerm, SentBeyondLog}},
 }
 
 func findRejectedMatch(k *link) *Finding {
@@ -230,7 +200,13 @@ func findRejectedMatch(k *link) *Finding {
 	if earlier, earlierAck := k.HeldBefore(k.follower, k.Reign.Term); earlier > held {
 		held, ack = earlier, earlierAck
 	}
-	wrong := rejected.Where(func(l *recent.Line) bool { return l.Index != recent.Unknown && l.Index <= max(held, k.Empty) })
+	// A tracer shows no compaction, and a node may compact all that it has committed.
+	compacted := k.Empty
+	if commit, _ := recent.Committed(k.Run(k.follower)); k.Facts.Has(stage.States) {
+		compacted = commit
+	}
+
+	wrong := rejected.Where(func(l *recent.Line) bool { return l.Index >= max(compacted, k.Empty) && l.Index <= max(held, k.Empty) })
 	if len(wrong) < repeated {
 		return nil
 	}
@@ -268,121 +244,6 @@ func (k *link) hasRecovered(rejected recent.Lines) bool {
 	})
 }
 
-// WrongLog requires a node to change the log only as the request prescribes.
-var WrongLog = &Rule{
-	Rule: rule.Rule{
-		Name: "wrong-log", Part: AppendPart, IsMust: true,
-		Title: "change the log only as the request prescribes",
-		Says:  "{Node} left a log that {got.ends}, where the correct log {want.ends}",
-		Step: "Delete entries only from the first conflict on, append those that are missing, " +
-			"and keep the indexes intact when compacting",
-		Paper: "figure 2, AppendEntries, and figure 13",
-	},
-	Needs:  CoversLog,
-	Stalls: StuckWrite,
-}
-
-// LogBeyondLeader requires a node to store each entry at the leader's index.
-var LogBeyondLeader = &Rule{
-	Rule: rule.Rule{
-		Name: "log-beyond-leader", Part: AppendPart, IsMust: true,
-		Title: "store each entry at the leader's index",
-		Says:  "{Node} left a log that {got.ends}, although the log of its leader {want.ends}",
-		Step:  "Store the entries directly after prevLogIndex, and skip those that the log already has",
-		Paper: "figure 2, AppendEntries",
-	},
-	Stalls: StuckWrite,
-}
-
-// EntriesDuplicated requires a node to append only entries that are not in the log.
-var EntriesDuplicated = &Rule{
-	Rule: rule.Rule{
-		Name: "entries-duplicated", Part: AppendPart, IsMust: true,
-		Title: "append only entries that are not in the log",
-		Says: "{Node} appended entries that {it|they} already had: after accepting prevLogIndex {request.prev} with {entries}, " +
-			"{its|their} log ends at {got.index}, not {want.index}",
-		Step:  "Skip the entries of a request that are already in the log, because requests are resent",
-		Paper: "figure 2, AppendEntries",
-	},
-	Needs:  CoversLog,
-	Stalls: StuckWrite,
-}
-
-// EntriesDropped requires a node to append the entries that are acknowledged.
-var EntriesDropped = &Rule{
-	Rule: rule.Rule{
-		Name: "entries-not-appended", Part: AppendPart, IsMust: true,
-		Title: "append the entries that are acknowledged",
-		Says:  "{Node} acknowledged entry {want.index} of term {want.term}, but {its|their} unchanged log {got.ends}",
-		Step:  "Report success only after replacing conflicting entries and appending the new ones",
-		Paper: "figure 2, AppendEntries",
-	},
-	Needs:  CoversLog,
-	Stalls: StuckWrite,
-}
-
-// ConflictKept requires a node to replace conflicting entries.
-var ConflictKept = &Rule{
-	Rule: rule.Rule{
-		Name: "conflict-kept", Part: AppendPart, IsMust: true,
-		Title: "replace conflicting entries",
-		Says:  "{Node} committed entry {got.index} with term {got.term}, where the leader had sent term {want.term}",
-		Step:  "If an entry has the same index as a new one and another term, delete it and all that follow",
-		Paper: "figure 2, AppendEntries",
-	},
-	Proof: "the follower's log", Needs: CoversLog | CoversCommit,
-	Stalls: StuckWrite,
-}
-
-// NeedlessTruncation requires a node to truncate only at a conflict.
-var NeedlessTruncation = &Rule{
-	Rule: rule.Rule{
-		Name: "needless-truncation", Part: AppendPart, IsMust: true,
-		Title: "truncate only at a conflict",
-		Says:  "{Node} truncated {its|their} log from index {want.index} to {got.index} without a conflict",
-		Step:  "Truncate only at an entry whose term conflicts: a delayed request may end before the log does",
-		Paper: "figure 2, AppendEntries",
-	},
-	Needs: CoversLog,
-}
-
-// CommittedTruncated forbids a node to remove a committed entry.
-var CommittedTruncated = &Rule{
-	Rule: rule.Rule{
-		Name: causes.CommittedTruncated, Part: AppendPart, Cause: causes.CommittedTruncated, IsMust: true, IsUnsafe: true,
-		Title: "never remove a committed entry",
-		Says:  "{Node} removed the committed entry {got.index} from {its|their} log",
-		Step:  "Truncate only at an entry whose term conflicts, and check how a leader without this entry was elected",
-		Paper: "figure 2, AppendEntries",
-	},
-	Proof: "it is committed", Needs: CoversLog | CoversCommit, Violation: causes.CommittedTruncated,
-}
-
-// CommitUnconfirmed requires a node to commit at most what the leader confirmed.
-var CommitUnconfirmed = &Rule{
-	Rule: rule.Rule{
-		Name: "commit-unconfirmed", Part: AppendPart, IsMust: true,
-		Title: "commit at most what the leader confirmed",
-		Says:  "{Node} committed entry {got.index}, but a leader had confirmed {its|their} log only up to {want.index}",
-		Step: "On a follower, set commitIndex to min(leaderCommit, index of the last new entry), " +
-			"and only after the consistency check passes",
-		Paper: "figure 2, AppendEntries",
-	},
-	Needs: CoversCommit | CoversLog,
-}
-
-// CommitLowered forbids a node to lower the commit index.
-var CommitLowered = &Rule{
-	Rule: rule.Rule{
-		Name: "commit-lowered", Part: AppendPart, Cause: causes.CommitRegressed, IsMust: true,
-		Title: "never lower the commit index",
-		Says:  "{Node} lowered {its|their} commit index from {want.index} to {got.index}",
-		Step:  "Assign commitIndex only if the new value is greater",
-		Paper: "figure 2, volatile state",
-	},
-	Proof: "the higher index", Needs: CoversCommit,
-}
-
 // CommitNotLearned is broken where a follower accepts appends with a rising commit index, and its own stays:
 //
 //	received message type=AppendEntries prev_log_index=17 commit=17
@@ -391,15 +252,13 @@ var CommitNotLearned = &Rule{
 	Rule: rule.Rule{
 		Name: "commit-not-learned", Part: AppendPart, Cause: causes.FollowerLagging,
 		Title: "learn the commit index from the leader",
-		Says:  "{Node} kept commit index {got.index} through {count} requests after the leader had committed {want.index}",
+		Says:  "{Node} accepted appends with leaderCommit {want.index} and did not commit that entry",
 		Step:  "If leaderCommit > commitIndex, set commitIndex to min(leaderCommit, index of the last new entry), on heartbeats too",
 		Paper: "figure 2, AppendEntries",
 	},
-	Proof: "the latest response", Needs: CoversCommit,
-	Stalls: StuckWrite, Point: catalogue.ApplyStalled, IsOmission: true,
-	InLogs: &LogTest{Explains: Learned, Needs: stage.AppendCommits | stage.Commits | stage.AppendOutcomes,
-		Find: forEachLink(findUnlearnedCommit), Requires: []*Rule{WrongLeaderCommit},
-		Says: "{Node} accepted appends with leaderCommit {want.index} and did not commit that entry"},
+	Point: catalogue.ApplyStalled, IsOmission: true,
+	Check: &Check{Explains: Learned, Needs: stage.AppendCommits | stage.Commits | stage.AppendOutcomes,
+		Find: forEachLink(findUnlearnedCommit), Requires: []*Rule{WrongLeaderCommit}},
 }
 
 func findUnlearnedCommit(k *link) *Finding {

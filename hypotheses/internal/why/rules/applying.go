@@ -16,44 +16,6 @@ import (
 
 // The apply loop.
 
-// ApplyUncommitted requires a node to apply only committed entries.
-var ApplyUncommitted = &Rule{
-	Rule: rule.Rule{
-		Name: "apply-uncommitted", Part: ApplyPart, Cause: causes.AppliedAhead, IsMust: true,
-		Title: "apply only committed entries",
-		Says:  "{Node} applied entry {got.index} while {its|their} commit index was {want.index}",
-		Step:  "Apply entries only up to commitIndex",
-		Paper: "figure 2, rules for all servers",
-	},
-	Proof: "its last commit", Needs: CoversApply | CoversCommit,
-	Stalls: StuckWrite,
-}
-
-// ApplyGap requires a node to apply every entry.
-var ApplyGap = &Rule{
-	Rule: rule.Rule{
-		Name: "apply-gap", Part: ApplyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
-		Title: "apply every entry",
-		Says:  "{Node} applied entry {got.index} without applying entry {want.index} first",
-		Step:  "Apply each entry from lastApplied + 1 to commitIndex, from one goroutine",
-		Paper: "figure 2, rules for all servers",
-	},
-	Proof: "the previous apply", Needs: CoversApply, Violation: causes.AppliedOutOfOrder,
-	Stalls: StuckWrite,
-}
-
-// ApplyOutOfOrder requires a node to apply in order.
-var ApplyOutOfOrder = &Rule{
-	Rule: rule.Rule{
-		Name: "apply-out-of-order", Part: ApplyPart, Cause: causes.AppliedOutOfOrder, IsMust: true, IsUnsafe: true,
-		Title: "apply in order",
-		Says:  "{Node} applied entry {got.index} only after entry {want.index}",
-		Step:  "Apply entries and snapshots from one goroutine, in the order of the log",
-		Paper: "figure 2, rules for all servers",
-	},
-	Proof: "the previous apply", Needs: CoversApply, Violation: causes.AppliedOutOfOrder,
-}
-
 // ApplyAgain is broken where a node applies the same entries over and over:
 //
 //	applied index=2
@@ -67,21 +29,8 @@ var ApplyAgain = &Rule{
 		Step:  "Start at lastApplied + 1, advance lastApplied with each entry or snapshot, and never lower it",
 		Paper: "figure 2, rules for all servers",
 	},
-	Proof: "the previous apply", Needs: CoversApply,
-	InLogs: &LogTest{Explains: Applied | Told, Needs: stage.Applies, Find: fromAudit("apply-again"),
+	Check: &Check{Explains: Applied | Told, Needs: stage.Applies, Find: fromAudit("apply-again"),
 		OnLibrary: "Apply each committed entry once, and keep the applied index with the state machine"},
-}
-
-// CommandsDiffer requires a node to apply the same command everywhere.
-var CommandsDiffer = &Rule{
-	Rule: rule.Rule{
-		Name: "commands-differ", Part: ApplyPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
-		Title: "apply the same command everywhere",
-		Says:  "{Node} applied another command at index {got.index} than {rival} did",
-		Step:  "Check that conflicting entries are replaced, which entry is read for an index, and that requests copy their entries",
-		Paper: "figure 3, State Machine Safety",
-	},
-	Proof: "the other command", Needs: CoversApply, Violation: causes.CommittedConflict,
 }
 
 // NoApply is broken where a node commits writes, and applies none of them, or each only after the next commit:
@@ -98,9 +47,8 @@ var NoApply = &Rule{
 			"and that it does not block with the lock held",
 		Paper: "figure 2, rules for all servers",
 	},
-	Proof: "the commit", Needs: CoversApply | CoversCommit,
-	Stalls: StuckWrite, Point: catalogue.ApplyStalled, IsOmission: true,
-	InLogs: &LogTest{Explains: Applied | Told | Learned, Needs: stage.Applies | stage.Commits, Find: forEachVoter(findMissingApply),
+	Point: catalogue.ApplyStalled, IsOmission: true,
+	Check: &Check{Explains: Applied | Told | Learned, Needs: stage.Applies | stage.Commits, Find: forEachVoter(findMissingApply),
 		OnLibrary: "Check that the program applies all committed entries that the library hands it, and that nothing blocks its state machine",
 		Covers:    []string{causes.StateMachineBlocked}},
 }
@@ -163,5 +111,19 @@ func findMissingApply(s *Symptom, n model.NodeID) *Finding {
 	values := say.Values{"want.index": field(first, model.HasCommit), "elapsed": say.Words("")}
 	unapplied := s.ProveAbsence(n, timeline.LineOf(model.Applied), len(late), late[0], nil)
 	return blame(first, len(late), values, mark(applies.Last(), "the last that it applied"), mark(first, `no "applied" follows`),
-		mark(late.Last(), "")).in(ApplyPart, HangPart).given(unapplied)
+		mark(late.Last(), "")).in(ApplyPart, s.partBehindApply(n)).given(unapplied)
+}
+
+// partBehindApply returns the part that may keep a node's apply loop from running. A tracer's watchdog shows a hang itself, which leaves
+// the code that commits, and should wake that loop.
+func (s *Symptom) partBehindApply(n model.NodeID) Part {
+	switch {
+	case !s.Facts.Has(stage.States):
+		return HangPart
+	case len(s.Run(n).Received(model.MsgSnap)) > 0:
+		return SnapshotPart
+	case s.Reign != nil && n == s.Reign.Leader:
+		return CommitPart
+	}
+	return AppendPart
 }

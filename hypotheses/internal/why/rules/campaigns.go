@@ -25,18 +25,19 @@ var NoNewTerm = &Rule{
 	Rule: rule.Rule{
 		Name: "no-new-term", Part: CampaignPart, IsMust: true,
 		Title: "campaign in a new term",
-		Says:  "{Node} asked for votes in term {term} without starting an election for it",
+		Says:  "{Node} kept asking for votes in term {term}{elapsed}, and never began a new term",
 		Step:  "Increment currentTerm, vote for yourself and build the RequestVote arguments in one critical section",
 		Paper: "figure 2, rules for candidates",
 	},
-	Proof: "how it entered that term", Needs: CoversTerm | CoversVote,
-	Stalls: NoLeader, Point: catalogue.NoLeader,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: forEachVoter(findRepeatedTerm),
-		Says: "{Node} kept asking for votes in term {term}{elapsed}, and never began a new term"},
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Elected, Needs: stage.Votes, Find: forEachVoter(findRepeatedTerm)},
 }
 
 func findRepeatedTerm(s *Symptom, n model.NodeID) *Finding {
 	asks := s.Run(n).Since(s.Since).Sent(model.MsgVote)
+	if f := s.findTermWithoutElection(n, asks.Last()); f != nil {
+		return f
+	}
 	if len(asks) < repeated || !s.hasRunningMajority() {
 		return nil
 	}
@@ -53,6 +54,22 @@ func findRepeatedTerm(s *Symptom, n model.NodeID) *Finding {
 	return blame(last, len(same), values, mark(same[0], ""), expect(last, "should be a higher term")).in(CampaignPart, TimerPart)
 }
 
+// findTermWithoutElection finds a vote request in a term that its node has not opened: term 0, or one that a message has brought.
+// A statement may leave its term unset, or be logged late, so that takes a trace.
+func (s *Symptom) findTermWithoutElection(n model.NodeID, ask *recent.Line) *Finding {
+	if ask == nil || !s.Facts.Has(stage.States) {
+		return nil
+	}
+
+	ofTerm := s.Run(n).Before(ask).Where(func(l *recent.Line) bool { return l.Term == ask.Term })
+	isOpened := len(ofTerm) == 0 || ofTerm.Any((*recent.Line).IsCandidacy)
+	if isOpened || ask.Term != 0 && ofTerm[0].Kind != model.Received {
+		return nil
+	}
+	return blame(ask, 1, say.Values{"term": termOf(ask)}, mark(ofTerm[0], "it enters that term"), expect(ask, "should be a higher term")).
+		saying("{Node} asked for votes in term {term} without starting an election for it")
+}
+
 // WrongLastEntry is broken where a candidate understates its log, so the others rightly refuse it:
 //
 //	committed        commit=9
@@ -61,14 +78,12 @@ var WrongLastEntry = &Rule{
 	Rule: rule.Rule{
 		Name: "wrong-last-entry", Part: CampaignPart, Cause: causes.ElectionStorm, IsMust: true,
 		Title: "ask for votes with the true last entry",
-		Says:  "{Node} asked for votes with lastLogIndex {got.index} and lastLogTerm {got.term}, but {its|their} log {want.ends}",
+		Says:  "{Node} asked for votes with {field} {got}, although {its|their} log had entry {want.index}",
 		Step:  "Set lastLogIndex and lastLogTerm from the last entry of the log, or from the snapshot if no entry follows it",
 		Paper: "figure 2, RequestVote",
 	},
-	Proof: "the candidate's log", Needs: CoversLog,
-	Stalls: NoLeader, Point: catalogue.NoLeader,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs, Find: forEachVoter(findWrongLastEntry),
-		Says: "{Node} asked for votes with {field} {got}, although {its|their} log had entry {want.index}"},
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Elected, Needs: stage.VoteLogs, Find: forEachVoter(findWrongLastEntry)},
 }
 
 func findWrongLastEntry(s *Symptom, n model.NodeID) *Finding {
@@ -76,6 +91,18 @@ func findWrongLastEntry(s *Symptom, n model.NodeID) *Finding {
 	ask := run.Since(s.Since).Sent(recent.Campaigns...).Last()
 	if ask == nil {
 		return nil
+	}
+
+	// A request may be built when the campaign starts, and be sent after a leader has changed the log.
+	if last := s.findLogEnd(run.Before(ask)); last != nil {
+		first := s.findLogEnd(run.Before(run.Find(func(l *recent.Line) bool { return l.Term == ask.Term })))
+		if last.IsEndAt(ask.Index, ask.LogTerm) || first != nil && first.IsEndAt(ask.Index, ask.LogTerm) {
+			return nil
+		}
+
+		values := say.Values{"index": indexOf(ask), "term": field(ask, model.HasLogTerm), "ends": sayEnd(last)}
+		return blame(ask, 1, values, mark(last, "its log"), expect(ask, "should state that entry")).
+			saying("{Node} asked for votes with lastLogIndex {index} and lastLogTerm {term}, but {its|their} log {ends}")
 	}
 
 	// The log that a node has started with stays until a leader replaces it.
@@ -129,31 +156,6 @@ func listCampaigns(lines recent.Lines) (list []*campaign) {
 	return list
 }
 
-// MinorityLeader requires a node to lead only with votes from a majority.
-var MinorityLeader = &Rule{
-	Rule: rule.Rule{
-		Name: "leader-without-majority", Part: CampaignPart, IsMust: true,
-		Title: "lead only with votes from a majority",
-		Says:  "{Node} acted as the leader of term {got.term} with {count} of {total} votes",
-		Step:  "Count only granted votes of the current term, once per voter, and require more than half of all voters",
-		Paper: "figure 2, rules for candidates",
-	},
-	Proof: "its campaign", Needs: CoversElections,
-	Stalls: StuckWrite,
-}
-
-// TwoLeaders requires a node to elect at most one leader per term.
-var TwoLeaders = &Rule{
-	Rule: rule.Rule{
-		Name: causes.TwoLeaders, Part: CampaignPart, Cause: causes.TwoLeaders, IsMust: true, IsUnsafe: true,
-		Title: "elect at most one leader per term",
-		Says:  "{Node} acted as the leader of term {got.term}, as {rival} did",
-		Step:  "Check how votes are counted, and that a node is still the leader of its term when it builds a request",
-		Paper: "figure 3, Election Safety",
-	},
-	Proof: "the other leader", Violation: causes.TwoLeaders,
-}
-
 // NoVoteRequest is broken where a candidate asks nobody:
 //
 //	role changed role=candidate term=2
@@ -162,18 +164,17 @@ var NoVoteRequest = &Rule{
 	Rule: rule.Rule{
 		Name: "no-vote-request", Part: CampaignPart,
 		Title: "ask every voter",
-		Says:  "{Node} started an election for term {term} and sent no RequestVote to {peer}{elapsed}",
+		Says:  "{Node} became {a candidate|candidates}, and {logs|log} no vote requests",
 		Step:  "Send RequestVote to all other voters in parallel, without waiting for a response or holding the lock",
 		Paper: "figure 2, rules for candidates",
 	},
-	Stalls: NoLeader, Point: catalogue.NoLeader, IsRacy: true, IsOmission: true,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Roles | stage.Sends, Find: forEachVoter(findSilentCandidate),
-		Says: "{Node} became {a candidate|candidates}, and {logs|log} no vote requests"},
+	Point: catalogue.NoLeader, IsOmission: true,
+	Check: &Check{Explains: Elected, Needs: stage.Roles | stage.Sends, Find: forEachVoter(findSilentCandidate)},
 }
 
 func findSilentCandidate(s *Symptom, n model.NodeID) *Finding {
 	lines := s.Run(n).Since(s.Since - s.Grace)
-	candidacies := lines.Of(model.RoleChanged).Where(func(l *recent.Line) bool { return l.Role == model.Candidate })
+	candidacies := lines.Where((*recent.Line).IsCandidacy)
 	if len(candidacies) == 0 || candidacies[0].At > s.Due() {
 		return nil
 	}
@@ -202,9 +203,8 @@ var WinUnused = &Rule{
 		Step:  "Count the candidate's own vote, become the leader as soon as a majority has voted, and send heartbeats at once",
 		Paper: "figure 2, rules for candidates",
 	},
-	Proof:  "its campaign",
-	Stalls: NoLeader | UnstableLeaders, Point: catalogue.NoLeader,
-	InLogs: &LogTest{Explains: Elected | Steady, Needs: stage.Votes | stage.Receipts, Find: findUnusedWins,
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Elected | Steady, Needs: stage.Votes | stage.Receipts, Find: findUnusedWins,
 		Covers: []string{causes.VotesNotCounted}},
 }
 

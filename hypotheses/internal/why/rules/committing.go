@@ -17,18 +17,6 @@ import (
 
 // The leader's commit rule.
 
-// CommitWithoutMajority requires a node to commit only what a majority has.
-var CommitWithoutMajority = &Rule{
-	Rule: rule.Rule{
-		Name: "commit-without-majority", Part: CommitPart, IsMust: true, IsUnsafe: true,
-		Title: "commit only what a majority has",
-		Says:  "{Leader} committed entry {got.index} {copies}",
-		Step:  "Commit index N only if matchIndex >= N on a majority, counting the leader once",
-		Paper: "figure 2, rules for leaders",
-	},
-	Proof: "the last copy made", Needs: CoversCommit | CoversEntries, Violation: causes.MinorityCommit,
-}
-
 // CommitUnacknowledged requires a node to commit only what a majority has acknowledged.
 var CommitUnacknowledged = &Rule{
 	Rule: rule.Rule{
@@ -38,34 +26,9 @@ var CommitUnacknowledged = &Rule{
 		Step:  "Reset matchIndex after an election, and set it to prevLogIndex + len(entries) of the request that succeeded",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof: "the last copy known to it", Needs: CoversCommit | CoversEntries,
-	InLogs: &LogTest{Explains: Applied | Told, Needs: stage.Commits | stage.AppendIndexes | stage.Sends, PrecedesCrash: true,
+	Check: &Check{Explains: Applied | Told, Needs: stage.Commits | stage.AppendIndexes | stage.Sends, PrecedesCrash: true,
 		Find: fromAudit("commit-unacknowledged"),
 		Step: "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches"},
-}
-
-// OldTermCommitted requires a node to count copies only for an entry of the current term.
-var OldTermCommitted = &Rule{
-	Rule: rule.Rule{
-		Name: causes.OldTermCommitted, Part: CommitPart, Cause: causes.OldTermCommitted, IsMust: true,
-		Title: "count copies only for an entry of the current term",
-		Says:  "{Leader} committed entry {got.index} of term {got.term} in term {term} by counting its copies",
-		Step:  "Commit index N only if log[N].term equals currentTerm",
-		Paper: "section 5.4.2",
-	},
-	Proof: "it leads", Needs: CoversCommit | CoversEntries, Violation: causes.OldTermCommitted,
-}
-
-// CommittedConflict requires a node to commit the same entry everywhere.
-var CommittedConflict = &Rule{
-	Rule: rule.Rule{
-		Name: causes.CommittedConflict, Part: CommitPart, Cause: causes.CommittedConflict, IsMust: true, IsUnsafe: true,
-		Title: "commit the same entry everywhere",
-		Says:  "{Node} committed entry {got.index} with term {got.term}, after {rival.subject} had committed it with term {want.term}",
-		Step:  "Check the leader's commit rule, the follower's consistency check and its handling of conflicts",
-		Paper: "figure 3, State Machine Safety",
-	},
-	Proof: "the other commit", Needs: CoversCommit, Violation: causes.CommittedConflict,
 }
 
 // NoCommit is broken where a majority has an entry of the leader's term, and the commit index stays:
@@ -82,9 +45,8 @@ var NoCommit = &Rule{
 			"counting the leader",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof: "its last commit", Needs: CoversCommit | CoversEntries,
-	Stalls: StuckWrite, Point: catalogue.NoCommitAdvance, IsOmission: true,
-	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit),
+	Point: catalogue.NoCommitAdvance, IsOmission: true,
+	Check: &Check{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit),
 		Requires: []*Rule{matchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true,
 		Covers: []string{causes.WrongQuorum, causes.LeaderUnmatched}},
 }

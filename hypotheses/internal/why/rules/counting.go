@@ -30,9 +30,8 @@ var NoBackOff = &Rule{
 			"Check the follower's conflict hint too",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof: "the latest rejection", Needs: CoversEntries,
-	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff),
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff),
 		Requires: []*Rule{WrongPrevTerm, MatchRejected, prevIsNext}},
 }
 
@@ -67,8 +66,17 @@ func findNoBackOff(k *link) *Finding {
 
 	last := later.Last()
 	values := say.Values{"count": say.Count(len(rejected)), "peer": k.peer(), "got.index": indexOf(lowest)}
-	return blame(last.Reply, len(rejected), values, mark(lowest, ""), mark(lowest.Reply, ""),
+	return blame(k.findBackOff(last), len(rejected), values, mark(lowest, ""), mark(lowest.Reply, ""),
 		expect(last, "prev_log_index should be below {}", indexOf(lowest))).in(ProgressPart, k.partOfRejection(last))
+}
+
+// findBackOff returns the line nearest to the code that handles a rejection: the last that lowers the next index, or else that reply.
+func (k *link) findBackOff(rejected *recent.Line) *recent.Line {
+	rows := k.leader.Of(model.ProgressRow).Newest(2)
+	if len(rows) == 2 && recent.IsLogged(rows[1].Next) && rows[1].Next < rows[0].Next {
+		return rows[1]
+	}
+	return rejected.Reply
 }
 
 // partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries, or
@@ -94,9 +102,8 @@ var SlowBackOff = &Rule{
 		Step:  "Retry at once after a rejection, and skip a whole conflicting term at a time",
 		Paper: "section 5.3",
 	},
-	Proof: "the latest rejection", Needs: CoversEntries,
-	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findSlowBackOff)},
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findSlowBackOff)},
 }
 
 func findSlowBackOff(k *link) *Finding {
@@ -107,7 +114,7 @@ func findSlowBackOff(k *link) *Finding {
 
 	first, last := rejected[0], rejected.Last()
 	values := say.Values{"count": say.Count(len(rejected)), "peer": k.peer(), "elapsed": elapsed(first, last)}
-	return blame(last.Reply, len(rejected), values, mark(first, "rejected"), mark(last, "still rejected")).
+	return blame(k.findBackOff(last), len(rejected), values, mark(first, "rejected"), mark(last, "still rejected")).
 		in(ProgressPart, k.partOfRejection(last))
 }
 
@@ -124,7 +131,8 @@ var AckNotCounted = &Rule{
 		Step:  "Where the leader handles a successful reply, set matchIndex to prevLogIndex + len(entries) of the request",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Steady | Sent | Counted | Committed,
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: Steady | Sent | Counted | Committed,
 		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findUncountedAcks),
 		Requires: []*Rule{MessageChanged, WrongReplyTerm}, NeedsLaterWork: true,
 		Replaces: causes.ProgressUninitialised},
@@ -207,7 +215,8 @@ var nextNotAdvanced = &Rule{
 		Step:  "Where the leader handles a successful reply, set matchIndex to prevLogIndex + len(entries) and nextIndex to one more",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes,
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes,
 		Find:     forEachLink(findRepeatedEntries),
 		Requires: []*Rule{WrongReplyTerm}},
 }
@@ -247,7 +256,8 @@ var matchTooHigh = &Rule{
 		Step:  "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded. Do not add to it, since requests overlap",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: afterRejection | Committed, PrecedesCrash: true, Find: forEachLink(findHighMatch),
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: afterRejection | Committed, PrecedesCrash: true, Find: forEachLink(findHighMatch),
 		Needs: stage.MatchIndexes | stage.AppendIndexes | stage.AppendOutcomes},
 }
 

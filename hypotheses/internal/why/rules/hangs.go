@@ -25,10 +25,11 @@ var Panic = &Rule{
 	Rule: rule.Rule{
 		Name: "panic", Part: PanicPart, IsMust: true,
 		Title: "do not panic",
+		Says:  "{Node} panicked: {error}",
 		Step: "Read the code at the top frame of the panic. For an index out of range, check nextIndex, " +
 			"prevLogIndex and the snapshot offset",
 	},
-	InLogs: &LogTest{Explains: AnyStep, PrecedesCrash: true, Find: findPanic, Says: "{Node} panicked: {error}",
+	Check: &Check{Explains: AnyStep, PrecedesCrash: true, Find: findPanic,
 		OnLibrary: "Read the stack trace below the quoted line. If the library panicked, check what the program stored and passed to it"},
 }
 
@@ -120,7 +121,7 @@ func PartsOfCrash(last *recent.Line) []Part {
 //	10:00:05 sending message  peer=2 type=RequestVoteReply
 var waitsWhileLocked = &Rule{
 	Rule: *testfail.WaitsLocked,
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findLockedWait),
+	Check: &Check{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findLockedWait),
 		Says: "{Node} answered nobody{elapsed}, until its call to {peer} failed"},
 }
 
@@ -164,7 +165,7 @@ var LoopBlocked = &Rule{
 		Step:  "Find the code that should end this wait, and check that it still runs and does not need the loop itself, as a proposal does",
 		Docs:  "{doc.ready}",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findBlockedLoop), Part: HangPart,
+	Check: &Check{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findBlockedLoop), Part: HangPart,
 		NeedsReturn: true,
 		Says:        "{Node} kept receiving requests, and stopped sending anything{after}",
 		Step:        "Read a stack dump of that node, and look for a lock that is never released, or a channel that nobody reads",

@@ -23,7 +23,7 @@ var ConfNotApplied = &Rule{
 			"unless all reject it",
 		Docs: "{RawNode.apply_conf_change}",
 	},
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes, Find: findLostVoters,
+	Check: &Check{Explains: Elected, Needs: stage.Votes, Find: findLostVoters,
 		Says:      "{Node} restarted, and no configuration has taken effect since",
 		Step:      "Store each configuration with the log and with each snapshot, and restore the latest at the start",
 		OnLibrary: "Pass each committed change of membership to the library, and store the resulting configuration with each snapshot"},

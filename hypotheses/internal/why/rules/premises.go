@@ -32,11 +32,11 @@ type Claim struct {
 }
 
 // test returns what the claim's rule declares.
-func (c *Claim) test() *LogTest {
+func (c *Claim) test() *Check {
 	if c.Rule == nil {
-		return &LogTest{}
+		return &Check{}
 	}
-	return c.Rule.InLogs
+	return c.Rule.Check
 }
 
 // quotes reports whether one of the claim's lines fits.
@@ -91,7 +91,7 @@ var causesOfNoContact = []string{causes.ConnectionRefused, causes.Unreachable, c
 // findRuleOf returns the rule for whose breach a cause of another judge stands, or nil.
 func findRuleOf(cause string) *Rule {
 	for _, r := range slices.Backward(InOrderOfCause) {
-		if r.InLogs.Replaces == cause || slices.Contains(r.InLogs.Covers, cause) {
+		if r.Check.Replaces == cause || slices.Contains(r.Check.Covers, cause) {
 			return r
 		}
 	}
@@ -99,11 +99,17 @@ func findRuleOf(cause string) *Rule {
 }
 
 // CanTest reports whether a rule is about the program's own code, and the logs have what it needs.
-func (s *Symptom) CanTest(r *Rule) bool { return r.InLogs.Suits(s) && s.Facts.Has(r.InLogs.Needs) }
+func (s *Symptom) CanTest(r *Rule) bool {
+	facts := s.Facts
+	if facts.Has(stage.States) { // a node's vote for itself shows its candidacy
+		facts |= stage.Roles
+	}
+	return r.Check.Suits(s) && facts.Has(r.Check.Needs)
+}
 
 // Test returns what is admitted of a rule's deviation, or nil.
 func (s *Symptom) Test(r *Rule) *Claim {
-	f := r.InLogs.Find(s)
+	f := r.Check.Find(s)
 	if f == nil {
 		return nil
 	}
@@ -339,17 +345,17 @@ func (s *Symptom) followsCrash(c *Claim) bool {
 func (s *Symptom) fitStep(c *Claim) {
 	for _, r := range c.test().Requires {
 		part := r.ForAuthors().Part
-		isUntested := r.InLogs.Suits(s) && !s.Facts.Has(r.InLogs.Needs)
+		isUntested := r.Check.Suits(s) && !s.Facts.Has(r.Check.Needs)
 		if isUntested && len(c.Parts) == 1 && c.Parts[0] != part {
-			c.Parts, c.Asks = append(c.Parts, part), c.Asks|r.InLogs.Needs
+			c.Parts, c.Asks = append(c.Parts, part), c.Asks|r.Check.Needs
 		}
 	}
 	c.Asks &^= s.Facts
 
 	// A required rule may read the end of a message that lacks a field.
 	for _, r := range c.test().Requires {
-		if part := r.ForAuthors().Part; s.CanTest(r) && r.InLogs.Needs&s.OneSided != 0 && !slices.Contains(c.Parts, part) {
-			c.Parts, c.Asks = append(c.Parts, part), c.Asks|r.InLogs.Needs&s.OneSided
+		if part := r.ForAuthors().Part; s.CanTest(r) && r.Check.Needs&s.OneSided != 0 && !slices.Contains(c.Parts, part) {
+			c.Parts, c.Asks = append(c.Parts, part), c.Asks|r.Check.Needs&s.OneSided
 		}
 	}
 }

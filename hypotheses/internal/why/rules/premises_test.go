@@ -14,7 +14,7 @@ import (
 
 func TestCatalogue(t *testing.T) {
 	for i, r := range InOrderOfCause {
-		test, earlier := r.InLogs, InOrderOfCause[:i]
+		test, earlier := r.Check, InOrderOfCause[:i]
 		switch {
 		case test == nil || test.Find == nil || test.Explains == 0:
 			t.Fatalf("%s has no test on logs, or explains no step", r.Name)

@@ -23,25 +23,56 @@ var WrongIndex = &Rule{
 	Rule: rule.Rule{
 		Name: "wrong-index", Part: ProposePart, IsMust: true,
 		Title: "return the index of the new entry",
-		Says:  "{Leader} returned index {got.index} for a new command, but {its|their} log {want.ends}",
+		Says:  "{Leader} gave {count} writes in a row the index {got.index}",
 		Step:  "Append the command with the current term, and return the index of that entry",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof: "the leader's log", Needs: CoversLog | CoversProposals,
-	Stalls: StuckWrite,
-	InLogs: &LogTest{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: forEachReign(findRepeatedIndex),
-		Says: "{Leader} gave {count} writes in a row the index {got.index}"},
+	Check: &Check{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: forEachReign(findRepeatedIndex)},
 }
 
 func findRepeatedIndex(s *Symptom) *Finding {
 	entries := s.Reign.Lines.Of(model.Proposed)
 	last := entries.Last()
+	if f := s.findMissingEntry(last); f != nil {
+		return f
+	}
+
 	same := entries.Where(func(l *recent.Line) bool { return l.Index == last.Index })
 	if len(same) < repeated {
 		return nil
 	}
 	return blame(last, len(same), say.Values{"count": say.Count(len(same)), "got.index": indexOf(same[1])},
 		mark(same[0], ""), expect(same[1], "should be {}", indexAt(same[0], last.Index+1)))
+}
+
+// findMissingEntry finds a write whose index is not that of the leader's newest entry, before or just after its line. write may be nil.
+func (s *Symptom) findMissingEntry(write *recent.Line) *Finding {
+	if write == nil {
+		return nil
+	}
+
+	run := s.Run(write.Node)
+	last := s.findLogEnd(run.Before(write))
+	previous := s.Reign.Lines.Before(write).Of(model.Proposed).Last()
+	isItsEntry := func(l *recent.Line) bool {
+		isTaken := previous != nil && previous.Index == write.Index
+		return l.Kind == s.LogEndKind && l.Index == write.Index && l.Index > 0 && !isTaken
+	}
+	if last == nil || run.Since(min(last.At, write.At-handling)).Until(write.At+handling).Any(isItsEntry) {
+		return nil
+	}
+
+	f := blame(write, 1, say.Values{"index": indexOf(write), "ends": sayEnd(last)}, mark(last, "its log"), expect(write, "no entry has this index")).
+		saying("{Leader} returned index {index} for a new command, but {its|their} log {ends}")
+
+	// Where only saves show the log, the entry may be in memory.
+	if !s.Facts.Has(stage.Assignments) && write.Index > last.Index {
+		if s.Reign.Lines.After(write).Sent(model.MsgApp).Highest((*recent.Line).End) >= write.Index {
+			return nil
+		}
+		return f.in(ProposePart, PersistPart).saying("{Leader} returned index {index} for a new command, but {its|their} saved log {ends}")
+	}
+	return f
 }
 
 // wrongEntryTerm is broken where new entries have another term than the leader's appends:
@@ -57,7 +88,7 @@ var wrongEntryTerm = &Rule{
 		Step:  "Append the command with currentTerm, in the critical section that checks the role",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Counted | Committed | Told, Needs: stage.NewEntries | stage.Sends, Find: forEachVoter(findWrongEntryTerm)},
+	Check: &Check{Explains: Counted | Committed | Told, Needs: stage.NewEntries | stage.Sends, Find: forEachVoter(findWrongEntryTerm)},
 }
 
 func findWrongEntryTerm(s *Symptom, n model.NodeID) *Finding {
@@ -92,9 +123,8 @@ var CommandRefused = &Rule{
 		Step:  "Accept commands whenever the role is leader, and check what else changes the role",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof: "it leads", Needs: CoversProposals,
-	Stalls: UnstableLeaders | StuckWrite, Point: catalogue.ProposalDropped, IsRacy: true,
-	InLogs: &LogTest{Explains: Appended, Needs: stage.Proposals, Find: findRefusedCommands},
+	Point: catalogue.ProposalDropped,
+	Check: &Check{Explains: Appended, Needs: stage.Proposals, Find: findRefusedCommands},
 }
 
 func findRefusedCommands(s *Symptom) *Finding {
@@ -130,7 +160,7 @@ var proposalStuck = &Rule{
 		Step:  "Follow a write from where it arrives to the log: look for an early return, or for a wait on a lock, a channel or a save",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Appended | Sent, Needs: stage.Proposals | stage.NewEntries, Find: findStuckProposals},
+	Check: &Check{Explains: Appended | Sent, Needs: stage.Proposals | stage.NewEntries, Find: findStuckProposals},
 }
 
 func findStuckProposals(s *Symptom) *Finding {
@@ -168,7 +198,7 @@ var clientNotTold = &Rule{
 			"and check that both places use the same key",
 		Paper: "figure 2, rules for leaders",
 	},
-	InLogs: &LogTest{Explains: Told, Needs: stage.Results, Find: findUntoldClients,
+	Check: &Check{Explains: Told, Needs: stage.Results, Find: findUntoldClients,
 		Requires:  []*Rule{NoApply},
 		OnLibrary: "Register the waiter before proposing, wake it where the entry is applied, and check that both places use the same key",
 		Covers:    []string{causes.WaiterNotNotified}},

@@ -12,66 +12,6 @@ import (
 
 // Stable storage.
 
-// TermNotSaved requires a node to save the term before responding.
-var TermNotSaved = &Rule{
-	Rule: rule.Rule{
-		Name: "term-not-saved", Part: PersistPart, IsMust: true,
-		Title: "save the term before responding",
-		Says:  "{Node} responded in term {term} without saving that term",
-		Step:  "Save currentTerm whenever it changes, before responding",
-		Paper: "figure 2, persistent state",
-	},
-	Proof: "the last saved term", Needs: CoversTerm,
-}
-
-// VoteNotSaved requires a node to save the vote before sending it.
-var VoteNotSaved = &Rule{
-	Rule: rule.Rule{
-		Name: "vote-not-saved", Part: PersistPart, IsMust: true,
-		Title: "save the vote before sending it",
-		Says:  "{Node} voted in term {term} without saving the vote",
-		Step:  "Save votedFor whenever it changes, before responding or asking for votes",
-		Paper: "figure 2, persistent state",
-	},
-	Proof: "the last saved vote", Needs: CoversVote,
-}
-
-// LogNotSaved requires a node to save entries before acknowledging them.
-var LogNotSaved = &Rule{
-	Rule: rule.Rule{
-		Name: "log-not-saved", Part: PersistPart, IsMust: true,
-		Title: "save entries before acknowledging them",
-		Says:  "{Node} accepted entry {got.index} without saving it",
-		Step:  "Append the entries and save the log before responding",
-		Paper: "figure 2, persistent state",
-	},
-	Proof: "the last line about its log",
-}
-
-// TermForgotten requires a node to restart with the saved term.
-var TermForgotten = &Rule{
-	Rule: rule.Rule{
-		Name: "term-forgotten", Part: PersistPart, Cause: causes.TermRegressed, IsMust: true, IsUnsafe: true,
-		Title: "restart with the saved term",
-		Says:  "{Node} restarted in term {got.term} after reaching term {want.term}",
-		Step:  "Save currentTerm, votedFor and the log whenever they change, and restore all three at startup",
-		Paper: "figure 2, persistent state",
-	},
-	Proof: "before the restart", Needs: CoversTerm, Violation: causes.TermRegressed,
-}
-
-// VoteForgotten requires a node to restart with the saved vote.
-var VoteForgotten = &Rule{
-	Rule: rule.Rule{
-		Name: causes.VoteForgotten, Part: PersistPart, Cause: causes.VoteForgotten, IsMust: true, IsUnsafe: true,
-		Title: "restart with the saved vote",
-		Says:  "{Node} restarted in term {term} without {its|their} vote for {rival}",
-		Step:  "Save votedFor with currentTerm, and do not reset it after restoring it",
-		Paper: "figure 2, persistent state",
-	},
-	Proof: "the vote", Needs: CoversVote, Violation: causes.VoteForgotten,
-}
-
 // LogLost is broken where a node restarts without entries that it had acknowledged:
 //
 //	sending message type=AppendEntriesReply success=true match=8
@@ -85,8 +25,7 @@ var LogLost = &Rule{
 			"and restore them at startup",
 		Paper: "figure 2, persistent state",
 	},
-	Proof: "before the restart", Needs: CoversLog, Violation: causes.LogLost,
-	InLogs: &LogTest{Explains: AnyStep, PrecedesCrash: true, Find: forEachVoter(findLostLog),
+	Check: &Check{Explains: AnyStep, PrecedesCrash: true, Find: forEachVoter(findLostLog),
 		OnLibrary: "Save each entry and the hard state before sending the library's messages, and restart the node from that storage"},
 }
 

@@ -1,11 +1,12 @@
-// Package rules is the catalogue of the rules of Raft that a program can break. Each is one value, in the file of its step: its name, its
-// words, what a trace and a log must show, and the test on logs. Package replay has the test on traces, which follows each node's state.
+// Package rules has the rules of Raft whose breach stops progress. Each is one value in the file of its step: its name, its words, the
+// facts that it needs, and its test, which reads the newest lines of logs and traces alike. Package audit has the rules of safety.
 //
-// To add a rule that logs can show, write its value and its Find function, and put it into [InOrderOfCause].
+// To add a rule, write its value and its Find function, and put it into [InOrderOfCause].
 package rules
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -39,52 +40,25 @@ const (
 	PanicPart      Part = "panic"
 )
 
-// A Rule is a requirement, with what each judge must know to check and rank it.
+// partOrder follows an election, and then a write.
+var partOrder = []Part{VotePart, CampaignPart, StepDownPart, TimerPart, ProposePart, SendPart, TransportPart, LockPart, HangPart, AppendPart,
+	ProgressPart, CommitPart, ApplyPart, ClientPart, SnapshotPart, MembershipPart, PersistPart, PanicPart}
+
+// CompareParts orders two parts for a list of rules.
+func CompareParts(a, b Part) int { return slices.Index(partOrder, a) - slices.Index(partOrder, b) }
+
+// A Rule is a requirement, with its test.
 type Rule struct {
 	rule.Rule
 
-	// These are for traces.
-	Proof      string                // what the second line of a deviation shows
-	Needs      Coverage              // without which the rule is silent
-	Violation  string                // the name under which a proven deviation is listed as a violation
-	Stalls     Stall                 // that breaking it can cause
-	Point      *catalogue.Hypothesis // where a write then stops; may be nil
-	IsRacy     bool                  // a correct program may break it once, when a timer fires as a message arrives
-	IsOmission bool                  // no code acted, so the location is the loop or handler that should have
+	Point      *catalogue.Hypothesis // at which a write stops if it is broken; may be nil
+	IsOmission bool                  // no code acts, so its place in a traced program is the loop or handler that should
 
-	InLogs *LogTest // nil if logs cannot show it
+	Check *Check // nil if only a trace of calls shows it
 }
 
-// A Coverage is what a trace records completely.
-type Coverage uint16
-
-// The parts of a coverage.
-const (
-	CoversTerm Coverage = 1 << iota
-	CoversVote
-	CoversLog // the exact end of each log
-	CoversCommit
-	CoversApply
-	CoversSaves
-	CoversProposals
-	CoversMessages
-	CoversElections // RequestVote, from the first term on
-	CoversClock
-	CoversEntries // how many entries each AppendEntries has
-)
-
-// A Stall is a set of the ways in which a traced cluster makes no progress.
-type Stall uint8
-
-// The stalls.
-const (
-	NoLeader Stall = 1 << iota
-	UnstableLeaders
-	StuckWrite
-)
-
-// A LogTest finds a rule's deviation in logs whose lines an author has placed. It runs only to explain a symptom.
-type LogTest struct {
+// A Check finds a rule's deviation. It runs only to explain a symptom.
+type Check struct {
 	Explains Steps       // at which the deviation can stop writes
 	Needs    stage.Facts // without which a missing line would prove nothing
 	Find     func(*Symptom) *Finding
@@ -100,7 +74,7 @@ type LogTest struct {
 	// PrecedesCrash is set if the deviation can make correct code crash. Otherwise a crash is the cause, and the deviation its effect.
 	PrecedesCrash bool
 
-	// These replace those of the rule, where a trace shows more than a log.
+	// These replace those of the rule, where those are for a trace of calls, or for another part of a hand-written Raft.
 	Part       Part
 	Says, Step string
 
@@ -115,21 +89,21 @@ type LogTest struct {
 }
 
 // Suits reports whether the rule is about the program's own code.
-func (t *LogTest) Suits(s *Symptom) bool {
+func (t *Check) Suits(s *Symptom) bool {
 	if t.IsOfWiring {
 		return s.HasReadyLoop
 	}
 	return !s.IsOnLibrary || t.OnLibrary != ""
 }
 
-// ForLogs returns the words for a finding in logs.
-func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
+// ForFinding returns the words for a finding.
+func (r *Rule) ForFinding(s *Symptom, f *Finding) rule.Rule {
 	worded := rule.Rule{Name: r.Name, Cause: cmp.Or(f.Cause, r.Cause), Paper: r.Paper}
-	worded.Says = cmp.Or(f.Says, r.InLogs.Says, r.Says)
-	worded.Step = cmp.Or(f.Step, r.InLogs.Step, r.Step)
+	worded.Says = cmp.Or(f.Says, r.Check.Says, r.Says)
+	worded.Step = cmp.Or(f.Step, r.Check.Step, r.Step)
 
 	if s.IsOnLibrary {
-		worded.Step, worded.Paper = cmp.Or(f.OnLibrary, r.InLogs.OnLibrary), ""
+		worded.Step, worded.Paper = cmp.Or(f.OnLibrary, r.Check.OnLibrary), ""
 	}
 	if f.Asks != 0 {
 		worded.Step += ". To tell which fails, log " + phrase.List(f.Asks.List())
@@ -137,36 +111,21 @@ func (r *Rule) ForLogs(s *Symptom, f *Finding) rule.Rule {
 	return worded
 }
 
-// ForAuthors returns a rule that logs can show as the list for a hand-written Raft has it.
+// ForAuthors returns a rule as the list for a hand-written Raft has it.
 func (r *Rule) ForAuthors() *rule.Rule {
-	return &rule.Rule{Name: r.Name, Part: cmp.Or(r.InLogs.Part, r.Part), Title: r.Title, IsMust: r.IsMust, IsUnsafe: r.IsUnsafe,
-		Step: cmp.Or(r.InLogs.Step, r.Step), Paper: r.Paper}
+	return &rule.Rule{Name: r.Name, Part: cmp.Or(r.Check.Part, r.Part), Title: r.Title, IsMust: r.IsMust, IsUnsafe: r.IsUnsafe,
+		Step: cmp.Or(r.Check.Step, r.Step), Paper: r.Paper}
+}
+
+// IsOfAudit reports whether the audit tests a rule.
+func (r *Rule) IsOfAudit() bool {
+	return slices.Contains([]*Rule{LogLost, MessageChanged, CommitUnacknowledged, ApplyAgain}, r)
 }
 
 // NextStep returns the step for a hand-written Raft.
 func (r *Rule) NextStep() string { return r.Rule.NextStep(model.UnknownSystem) }
 
-// Traced lists the rules that a trace of a hand-written Raft is checked against, by part.
-var Traced = []*Rule{
-	DoubleVote, StaleLogVote, VoteRefused,
-	NoNewTerm, WrongLastEntry, MinorityLeader, TwoLeaders, NoVoteRequest, WinUnused,
-	TermLowered, OldTermKept, UnelectedLeader, TermIgnored, NeedlessStepDown,
-	NoCampaign, NeedlessElection, LeaderCampaigns, HastyCampaign, SplitVotes,
-	WrongIndex, CommandRefused,
-	WrongPrevTerm, SentBeyondLog, WrongLeaderCommit, NoHeartbeat, SilentLeader, EntriesWithheld, CommitWithheld,
-	NoResponse,
-	OldTermAccepted, WrongReplyTerm, MismatchAccepted, MatchRejected, WrongLog, EntriesDuplicated, EntriesDropped, ConflictKept,
-	LogBeyondLeader,
-	NeedlessTruncation, CommittedTruncated, CommitUnconfirmed, CommitLowered, CommitNotLearned,
-	NoBackOff, SlowBackOff,
-	CommitWithoutMajority, CommitUnacknowledged, OldTermCommitted, CommittedConflict, NoCommit,
-	ApplyUncommitted, ApplyGap, ApplyOutOfOrder, ApplyAgain, CommandsDiffer, NoApply,
-	SnapshotBackwards, WrongSnapshot, NoInstall,
-	TermNotSaved, VoteNotSaved, LogNotSaved, TermForgotten, VoteForgotten, LogLost,
-	Panic,
-}
-
-// InOrderOfCause lists the rules that logs can show. A deviation comes before those that follow from it: a node is blamed only once what
+// InOrderOfCause lists the rules. A deviation comes before those that follow from it: a node is blamed only once what
 // it was given has been checked.
 var InOrderOfCause = []*Rule{
 	// What happened to a node, or to its messages, may break any later rule.
@@ -179,7 +138,7 @@ var InOrderOfCause = []*Rule{
 	matchTooHigh, prevIsNext, WrongPrevTerm, SentBeyondLog, WrongLastEntry, requestFails,
 	WrongReplyTerm, slowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
 	EntriesWithheld, AckNotCounted, nextNotAdvanced, NoCommit,
-	WrongLeaderCommit, CommitNotLearned,
+	WrongLeaderCommit, CommitWithheld, CommitNotLearned,
 	ApplyAgain, NoApply, clientNotTold,
 
 	// Followers that cannot use a leader's appends also campaign against it, so the elections come last.

@@ -69,7 +69,8 @@ var prevIsNext = &Rule{
 		Step:  "Set prevLogIndex to nextIndex - 1, and send the entries from nextIndex on",
 		Paper: "figure 2, AppendEntries",
 	},
-	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.MatchIndexes,
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.MatchIndexes,
 		PrecedesCrash: true, Find: forEachLink(findPrevAtNext)},
 }
 
@@ -103,9 +104,8 @@ var WrongPrevTerm = &Rule{
 		Step:  "Set prevLogIndex to nextIndex - 1, and prevLogTerm to the term of that entry",
 		Paper: "figure 2, AppendEntries",
 	},
-	Proof: "the leader's log", Needs: CoversLog,
-	Stalls: StuckWrite, Point: catalogue.NoQuorum,
-	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, PrecedesCrash: true,
+	Point: catalogue.NoQuorum,
+	Check: &Check{Explains: afterRejection, Needs: stage.AppendTerms | stage.AppendOutcomes, PrecedesCrash: true,
 		Find: forEachLink(findWrongPrevTerm)},
 }
 
@@ -147,7 +147,7 @@ func (s *Symptom) startsWithEntry(term int64) bool {
 func (s *Symptom) listEntryTerms() map[int64]*recent.Line {
 	terms := map[int64]*recent.Line{}
 	committed := s.CommitAt(s.Reign.Start())
-	for _, l := range s.All.Of(model.Proposed) {
+	for _, l := range s.Whole().All.Of(model.Proposed) {
 		if l.Term > 0 && (l.Index <= committed && l.At < s.Reign.Start() || l.Term == s.Reign.Term) {
 			terms[l.Index] = l
 		}
@@ -174,9 +174,7 @@ var SentBeyondLog = &Rule{
 		Step:  "Keep nextIndex at most one past the last index, and send the entries from prevLogIndex + 1 on",
 		Paper: "figure 2, AppendEntries",
 	},
-	Proof: "the leader's log", Needs: CoversLog,
-	Stalls: StuckWrite,
-	InLogs: &LogTest{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.NewEntries,
+	Check: &Check{Explains: afterRejection, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.NewEntries,
 		PrecedesCrash: true, Find: forEachLink(findSendsBeyondLog)},
 }
 
@@ -217,7 +215,7 @@ var wrongRequestTerm = &Rule{
 		Step:  "Set the term of each request to currentTerm, in the critical section that checks the role",
 		Paper: "figure 2, AppendEntries",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Votes | stage.Sends, Find: forEachVoter(findWrongRequestTerm)},
+	Check: &Check{Explains: AnyStep, Needs: stage.Votes | stage.Sends, Find: forEachVoter(findWrongRequestTerm)},
 }
 
 func findWrongRequestTerm(s *Symptom, n model.NodeID) *Finding {
@@ -261,8 +259,7 @@ var WrongLeaderCommit = &Rule{
 		Step:  "Set leaderCommit to commitIndex",
 		Paper: "figure 2, AppendEntries",
 	},
-	Proof: "its last commit", Needs: CoversCommit | CoversLog,
-	InLogs: &LogTest{Explains: Learned, Needs: stage.AppendCommits | stage.Commits, Find: forEachLink(findWrongLeaderCommit)},
+	Check: &Check{Explains: Learned, Needs: stage.AppendCommits | stage.Commits, Find: forEachLink(findWrongLeaderCommit)},
 }
 
 func findWrongLeaderCommit(k *link) *Finding {
@@ -295,8 +292,8 @@ var NoHeartbeat = &Rule{
 		Step:  "Send AppendEntries to every follower at a fixed interval, whether or not earlier calls have returned",
 		Paper: "figure 2, rules for leaders",
 	},
-	Stalls: UnstableLeaders | StuckWrite, Point: catalogue.NoBroadcast, IsOmission: true,
-	InLogs: &LogTest{Explains: Elected | Steady | Sent, Needs: stage.Sends, Find: findMissingHeartbeats,
+	Point: catalogue.NoBroadcast, IsOmission: true,
+	Check: &Check{Explains: Elected | Steady | Sent, Needs: stage.Sends, Find: findMissingHeartbeats,
 		OnLibrary: "Check the loop that sends the library's messages: it must pass each one to the transport, with its own recipient"},
 }
 
@@ -382,9 +379,8 @@ var SilentLeader = &Rule{
 			"others",
 		Paper: "section 5.6",
 	},
-	Proof:  "the election",
-	Stalls: UnstableLeaders, Point: catalogue.NoBroadcast, IsRacy: true, IsOmission: true,
-	InLogs: &LogTest{Explains: Steady, Needs: stage.Sends | stage.Votes, Find: findLateHeartbeats},
+	Point: catalogue.NoBroadcast, IsOmission: true,
+	Check: &Check{Explains: Steady, Needs: stage.Sends | stage.Votes, Find: findLateHeartbeats},
 }
 
 func findLateHeartbeats(s *Symptom) *Finding {
@@ -421,10 +417,41 @@ var EntriesWithheld = &Rule{
 		Step:  "Send the entries from nextIndex on, or the snapshot if they are compacted, and advance nextIndex after each success",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof: "the latest response", Needs: CoversEntries,
-	Stalls: StuckWrite, Point: catalogue.NoBroadcast,
-	InLogs: &LogTest{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes, Find: forEachLink(findWithheldEntries),
+	Point: catalogue.NoBroadcast,
+	Check: &Check{Explains: Sent | Counted | Committed, Needs: stage.AppendIndexes, Find: findWithheld,
 		Covers: []string{causes.DroppedBeforeSend}},
+}
+
+func findWithheld(s *Symptom) *Finding {
+	if f := forEachLink(findWithheldEntries)(s); f != nil {
+		return f
+	}
+	return findAmong(s.Followers, s.findWithheldAcrossTerms)
+}
+
+// findWithheldAcrossTerms finds a follower that acknowledges one index to leader after leader, none of which sends it the next entry,
+// although that has committed. Each of their reigns may be too short to show it.
+func (s *Symptom) findWithheldAcrossTerms(n model.NodeID) *Finding {
+	const least = 10
+
+	run := s.Run(n)
+	accepts := run.Since(s.Since).Sent(model.MsgAppResp).Where((*recent.Line).Succeeds).Newest(least)
+	if len(accepts) < least || accepts[0].Term == accepts.Last().Term || !s.Runs(n) {
+		return nil
+	}
+
+	held := accepts[0].Index
+	mayCarryNext := func(l *recent.Line) bool { return l.Entries != 0 && l.Index <= held }
+	isStuck := held != recent.Unknown && !accepts.Any(func(l *recent.Line) bool { return l.Index != held })
+	request := s.Of(accepts.Last().Peer).With(n).Sent(model.MsgApp, model.MsgSnap).Last()
+	if !isStuck || request == nil || s.CommitAt(accepts[0].At) <= held || run.After(accepts[0]).Received(model.MsgApp).Any(mayCarryNext) {
+		return nil
+	}
+
+	values := say.Values{"want.index": indexAt(accepts[0], held+1), "peer": say.Node(s, n), "count": say.Count(len(accepts))}
+	return blame(request, len(accepts), values, mark(accepts[0], ""), mark(accepts.Last(), "still the same index"),
+		expect(request, "should carry entry {}", values["want.index"])).in(SendPart, ProgressPart).
+		given(s.ProveAbsence(request.Node, timeline.SendLine(model.MsgApp), len(accepts), accepts[0], nil))
 }
 
 func findWithheldEntries(k *link) *Finding {
@@ -491,7 +518,10 @@ func findShortAppends(k *link) *Finding {
 		saying("The appends of {node} always end one entry before its last")
 }
 
-// CommitWithheld requires a node to tell followers the commit index.
+// CommitWithheld is broken where a leader's heartbeats end before the committed entries that a follower has. That may commit no further:
+//
+//	committed        commit=17
+//	sending message  peer=2 type=AppendEntries prev_log_index=0 entries=0 commit=17
 var CommitWithheld = &Rule{
 	Rule: rule.Rule{
 		Name: "commit-withheld", Part: SendPart, Cause: causes.FollowerLagging,
@@ -500,6 +530,25 @@ var CommitWithheld = &Rule{
 		Step:  "Set leaderCommit and prevLogIndex in every AppendEntries, heartbeats included",
 		Paper: "figure 2, AppendEntries",
 	},
-	Proof: "the latest response", Needs: CoversCommit | CoversEntries,
-	Stalls: StuckWrite, Point: catalogue.ApplyStalled,
+	Point: catalogue.ApplyStalled,
+	Check: &Check{Explains: Learned, Needs: stage.AppendIndexes | stage.AppendOutcomes | stage.Commits, Find: forEachLink(findWithheldCommit)},
+}
+
+func findWithheldCommit(k *link) *Finding {
+	commit, by := recent.Committed(k.Reign.Lines.Until(k.End - k.Grace/2))
+	held, _ := recent.Held(k.own)
+	own, _ := recent.Committed(k.Run(k.follower))
+	if by == nil || own == recent.Unknown || own >= min(commit, held) {
+		return nil
+	}
+
+	accepted := k.appends.After(by).Where((*recent.Line).IsAccepted)
+	reachesFurther := func(l *recent.Line) bool { return l.End() == recent.Unknown || l.End() > own }
+	if len(accepted) < repeated || accepted.Span() < k.Grace/2 || accepted.Any(reachesFurther) {
+		return nil
+	}
+
+	last := accepted.Last()
+	values := say.Values{"want.index": indexAt(by, commit), "peer": k.peer(), "count": say.Count(len(accepted))}
+	return blame(last, len(accepted), values, mark(by, ""), expect(last, "should reach {}", indexAt(by, min(commit, held))))
 }

@@ -32,32 +32,6 @@ func isLastChunk(l *recent.Line) bool {
 	return e.Done || !e.Has(model.HasDone)
 }
 
-// SnapshotBackwards forbids a node to move the state machine backwards.
-var SnapshotBackwards = &Rule{
-	Rule: rule.Rule{
-		Name: "snapshot-backwards", Part: SnapshotPart, IsMust: true,
-		Title: "never move the state machine backwards",
-		Says:  "{Node} went back to index {got.index} after a snapshot arrived, having applied up to {want.index}",
-		Step:  "Ignore a snapshot that is not newer than lastApplied, and set lastApplied and commitIndex when installing one",
-		Paper: "figure 13",
-	},
-	Proof: "the previous apply", Needs: CoversApply,
-	Stalls: StuckWrite,
-}
-
-// WrongSnapshot requires a node to apply the snapshot that was received.
-var WrongSnapshot = &Rule{
-	Rule: rule.Rule{
-		Name: "wrong-snapshot", Part: SnapshotPart, IsMust: true,
-		Title: "apply the snapshot that was received",
-		Says:  "{Node} applied a snapshot at index {got.index}, but the newest that {it|they} received ends at {want.index}",
-		Step:  "Pass the request's lastIncludedIndex, lastIncludedTerm and data to the state machine",
-		Paper: "figure 13",
-	},
-	Needs:  CoversApply,
-	Stalls: StuckWrite,
-}
-
 // NoInstall is broken where a follower receives a snapshot, and goes on as if it had not:
 //
 //	received message type=InstallSnapshot last_included_index=20
@@ -71,9 +45,8 @@ var NoInstall = &Rule{
 		Step:  "If the snapshot is ahead of commitIndex, replace the log up to it and pass it to the state machine",
 		Paper: "figure 13",
 	},
-	Needs:  CoversApply,
-	Stalls: StuckWrite, Point: catalogue.NoQuorum, IsOmission: true,
-	InLogs: &LogTest{Explains: Sent | Answered | Counted | Learned | Applied | Safe, Find: forEachLink(findUninstalledSnapshot),
+	Point: catalogue.NoQuorum, IsOmission: true,
+	Check: &Check{Explains: Sent | Answered | Counted | Learned | Applied | Safe, Find: forEachLink(findUninstalledSnapshot),
 		NeedsReturn: true,
 		OnLibrary:   "Where the library hands the program a snapshot, save it to the storage and restore the state machine from it"},
 }
@@ -111,6 +84,10 @@ func findUninstalledSnapshot(k *link) *Finding {
 
 // hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less.
 func (k *link) hasCommitted(snapshot *recent.Line) bool {
+	if k.Run(k.follower).Before(snapshot).Of(model.Applied).Highest(recent.IndexOf) >= snapshot.Index {
+		return true
+	}
+
 	lane, at := snapshot.Proof.Lane, snapshot.Proof.I
 	commit, hasCommitted := lane.Last(model.Committed, at)
 	if !hasCommitted || int64(commit.Event().Commit) < snapshot.Index {
@@ -133,7 +110,7 @@ var snapshotRepeated = &Rule{
 		Step:  "Where the leader handles the reply to a snapshot, set matchIndex to its last included index, and nextIndex to one more",
 		Paper: "figure 13",
 	},
-	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.Applies, Find: forEachLink(findRepeatedSnapshots)},
+	Check: &Check{Explains: Sent | Counted, Needs: stage.Applies, Find: forEachLink(findRepeatedSnapshots)},
 }
 
 func findRepeatedSnapshots(k *link) *Finding {

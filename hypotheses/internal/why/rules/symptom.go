@@ -45,6 +45,8 @@ type Symptom struct {
 	Reign     *recent.Reign  // of the last leader, or nil
 	Followers []model.NodeID // the voters that it may be about, without that leader
 
+	LogEndKind model.Kind // of the lines that show where a log ends, if the facts have stage.LogEnds
+
 	VotersAt timeline.Proof // the line that lists the voters; may be missing
 
 	Breaches map[string][]*Finding // of the audit, by the names of their rules
@@ -169,6 +171,14 @@ func forEachVoter(find func(*Symptom, model.NodeID) *Finding) func(*Symptom) *Fi
 	return func(s *Symptom) *Finding {
 		return findAmong(s.Voters, func(n model.NodeID) *Finding { return find(s, n) })
 	}
+}
+
+// findLogEnd returns the newest of one node's lines that shows where its log ends, or nil unless a trace shows each change of that.
+func (s *Symptom) findLogEnd(lines recent.Lines) *recent.Line {
+	if !s.Facts.Has(stage.LogEnds) {
+		return nil
+	}
+	return lines.Of(s.LogEndKind, model.Booted).Last()
 }
 
 // IsOver reports whether the symptom has ended.

@@ -14,19 +14,6 @@ import (
 
 // Terms, on all servers.
 
-// TermLowered forbids a node to lower the term.
-var TermLowered = &Rule{
-	Rule: rule.Rule{
-		Name: "term-lowered", Part: StepDownPart, Cause: causes.TermRegressed, IsMust: true,
-		Title: "never lower the term",
-		Says:  "{Node} lowered {its|their} term from {want.term} to {got.term}",
-		Step:  "Assign currentTerm only if the message's term is greater",
-		Paper: "figure 2, persistent state",
-	},
-	Proof: "the higher term", Needs: CoversTerm,
-	Stalls: NoLeader,
-}
-
 // OldTermKept is broken where a node hears a leader of a later term, and goes on in its own:
 //
 //	received message peer=2 type=AppendEntries term=5
@@ -39,9 +26,7 @@ var OldTermKept = &Rule{
 		Step:  "On any message with a higher term, set currentTerm and become a follower, also on a node that is a follower already",
 		Paper: "figure 2, rules for all servers",
 	},
-	Proof: "the higher term", Needs: CoversTerm,
-	Stalls: NoLeader,
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findOldTerm)},
+	Check: &Check{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findOldTerm)},
 }
 
 func findOldTerm(s *Symptom, n model.NodeID) *Finding {
@@ -131,20 +116,6 @@ func findKeptTerm(types ...model.MessageType) func(*Symptom, model.NodeID) *Find
 	}
 }
 
-// UnelectedLeader requires a node to stop leading when the term changes.
-var UnelectedLeader = &Rule{
-	Rule: rule.Rule{
-		Name: "unelected-leader", Part: StepDownPart, IsMust: true,
-		Title: "stop leading when the term changes",
-		Says:  "{Node} acted as the leader of term {got.term} without campaigning for it",
-		Step: "Become a follower whenever the term changes, and check the role under the lock before taking a command or building " +
-			"a request",
-		Paper: "figure 2, rules for all servers",
-	},
-	Proof: "how it entered that term", Needs: CoversElections,
-	Stalls: StuckWrite,
-}
-
 // TermIgnored is broken where a leader is told that it has been replaced, and goes on:
 //
 //	received message peer=2 type=AppendEntriesReply term=5 success=false
@@ -157,9 +128,7 @@ var TermIgnored = &Rule{
 		Step:  "Compare the term of every response with currentTerm before anything else, and step down if it is higher",
 		Paper: "figure 2, rules for all servers",
 	},
-	Proof:  "the higher term",
-	Stalls: NoLeader | StuckWrite,
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts,
+	Check: &Check{Explains: AnyStep, Needs: stage.Sends | stage.Receipts,
 		Find: forEachVoter(findKeptTerm(model.MsgAppResp, model.MsgHeartbeatResp, model.MsgVoteResp))},
 }
 
@@ -175,9 +144,8 @@ var NeedlessStepDown = &Rule{
 		Step:  "Step down only if a message's term is greater than currentTerm, and do not send AppendEntries to the leader itself",
 		Paper: "figure 4",
 	},
-	Proof: "it leads", Needs: CoversTerm,
-	Stalls: NoLeader | UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
-	InLogs: &LogTest{Explains: Elected | Steady, Needs: stage.Roles | stage.Receipts, Find: findNeedlessStepDowns},
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Elected | Steady, Needs: stage.Roles | stage.Receipts, Find: findNeedlessStepDowns},
 }
 
 func findNeedlessStepDowns(s *Symptom) *Finding {

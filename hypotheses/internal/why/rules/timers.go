@@ -25,15 +25,14 @@ var NoCampaign = &Rule{
 	Rule: rule.Rule{
 		Name: "no-campaign", Part: TimerPart, Cause: causes.NoTick,
 		Title: "campaign when there is no leader",
-		Says:  "{Node} heard from no leader{elapsed} and started no election",
+		Says:  "{Node} heard from no leader for at least {silence} and started no election",
 		Step: "Check that the election timer runs on followers and candidates, and that only a granted vote, " +
 			"a current leader or a new election resets it",
 		Paper: "figure 2, rules for followers",
 	},
-	Stalls: NoLeader, Point: catalogue.NoLeader, IsOmission: true,
-	InLogs: &LogTest{Explains: Elected, Find: findIdleVoters,
+	Point: catalogue.NoLeader, IsOmission: true,
+	Check: &Check{Explains: Elected, Find: findIdleVoters,
 		Requires:  []*Rule{LoopBlocked},
-		Says:      "{Node} heard from no leader for at least {silence} and started no election",
 		OnLibrary: "Check that the program calls {tick()} at a steady interval, and that nothing blocks the loop that does",
 		Covers:    []string{causes.NoTick}},
 }
@@ -88,6 +87,7 @@ func findIdleVoters(s *Symptom) *Finding {
 
 	found.Values = say.Values{"silence": silence}
 	if areCandidates {
+		found.Parts = []Part{TimerPart, CampaignPart}
 		found.Says = "{Node} campaigned without success, and started no further election for at least {silence}"
 		found.Step = "When the election timer of a candidate expires, raise the term and campaign again"
 	}
@@ -221,9 +221,8 @@ var NeedlessElection = &Rule{
 			"even one that is rejected",
 		Paper: "figure 2, rules for followers",
 	},
-	Needs:  CoversClock,
-	Stalls: UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
-	InLogs: &LogTest{Explains: Steady, Needs: stage.Votes | stage.Receipts, Find: findNeedlessElections,
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Steady, Needs: stage.Votes | stage.Receipts, Find: findNeedlessElections,
 		Covers: []string{causes.NeedlessElection}},
 }
 
@@ -233,6 +232,10 @@ func findNeedlessElections(s *Symptom) *Finding {
 	}
 
 	if f, _ := s.findUnprovoked(); f != nil && s.IsOfTest {
+		return f
+	}
+
+	if f := forEachVoter(findPromptCampaigns)(s); f != nil {
 		return f
 	}
 
@@ -247,6 +250,51 @@ func findNeedlessElections(s *Symptom) *Finding {
 		}
 		return f
 	})
+}
+
+// findPromptCampaigns finds campaigns that follow a grant or a leader's request sooner than any timer expires. That takes the moment at
+// which each began, since a vote request may be logged late. Once may be a timer that fires as the message arrives.
+func findPromptCampaigns(s *Symptom, n model.NodeID) (found *Finding) {
+	if !s.Facts.Has(stage.States) {
+		return nil
+	}
+
+	var reset *recent.Line
+	count, shortest := 0, s.findShortestTimeout()
+	for _, l := range s.Run(n).Since(s.Since) {
+		isGrant := l.Kind == model.Sent && l.Type == model.MsgVoteResp && l.Succeeds()
+		isOfLeader := l.Kind == model.Received && slices.Contains(recent.FromLeader, l.Type) && l.Reply != nil && l.Reply.Term <= l.Term
+		switch {
+		case isGrant, isOfLeader:
+			reset = l
+		case l.Kind == model.Received && l.Type == model.MsgTimeoutNow:
+			reset = nil
+		case l.IsCandidacy() && reset != nil && l.At-reset.At < shortest:
+			count++
+			found = takeover{ask: l}.blameCampaignAfter(s, reset).in(TimerPart, partHandling[reset.Type])
+			if reset.Kind == model.Sent {
+				found.Values["response"], found.Parts[1] = say.Words("voting for"), VotePart
+			}
+			found.Site, found.Count, reset = reset, count, nil
+		case l.IsCandidacy():
+			reset = nil
+		}
+	}
+
+	if count < 2 {
+		return nil
+	}
+	return found
+}
+
+// findShortestTimeout returns the time below which no election timer of the program fires. That is the paper's, unless an early first
+// campaign shows a shorter one. A campaign within a few milliseconds comes from a timer that starts expired.
+func (s *Symptom) findShortestTimeout() time.Duration {
+	const atOnce, ofPaper = 10 * time.Millisecond, 150 * time.Millisecond
+	if first := s.findFirstTimeout(); first > atOnce && first < ofPaper {
+		return first / 2
+	}
+	return ofPaper
 }
 
 func (t takeover) blameCampaignAfter(namer model.Namer, heard *recent.Line) *Finding {
@@ -356,9 +404,8 @@ var LeaderCampaigns = &Rule{
 		Step:  "Ignore the election timer while leading, and step down only for a higher term",
 		Paper: "figure 2, rules for leaders",
 	},
-	Proof:  "it leads",
-	Stalls: UnstableLeaders, Point: catalogue.NoLeader, IsRacy: true,
-	InLogs: &LogTest{Explains: Steady, Needs: stage.Votes | stage.Sends, Find: findCampaigningLeaders},
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Steady, Needs: stage.Votes | stage.Sends, Find: findCampaigningLeaders},
 }
 
 func findCampaigningLeaders(s *Symptom) *Finding {
@@ -373,7 +420,7 @@ func findCampaigningLeaders(s *Symptom) *Finding {
 		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.reign.Term {
 			return nil
 		}
-		return blame(t.ask, 0, say.Values{"term": termAt(led, t.reign.Term)}, mark(led, "it leads"), mark(t.ask, ""))
+		return blame(t.ask, 0, say.Values{"term": termAt(led, t.reign.Term)}, mark(led, "it leads"), mark(t.ask, "")).in(TimerPart, StepDownPart)
 	})
 }
 
@@ -389,9 +436,8 @@ var HastyCampaign = &Rule{
 		Step:  "Reset the election timer when starting an election",
 		Paper: "figure 2, rules for candidates",
 	},
-	Proof: "the previous election", Needs: CoversClock,
-	Stalls: NoLeader, Point: catalogue.NoLeader, IsRacy: true,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: forEachVoter(findHastyCampaigns),
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: forEachVoter(findHastyCampaigns),
 		Step: "Reset the election timer when starting an election, and keep the timeout well above a round trip"},
 }
 
@@ -437,9 +483,8 @@ var SplitVotes = &Rule{
 		Step:  "Draw a new random election timeout for each election, with a different seed on each node",
 		Paper: "section 5.2",
 	},
-	Needs:  CoversClock,
-	Stalls: NoLeader, Point: catalogue.NoLeader, IsOmission: true,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findSplitVotes, Replaces: causes.SplitVote},
+	Point: catalogue.NoLeader, IsOmission: true,
+	Check: &Check{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findSplitVotes, Replaces: causes.SplitVote},
 }
 
 func findSplitVotes(s *Symptom) *Finding {

@@ -27,7 +27,7 @@ var MessageChanged = &Rule{
 		Step:  "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields",
 		Docs:  "{RawNode.step}",
 	},
-	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, PrecedesCrash: true, Find: fromAudit("message-changed"),
+	Check: &Check{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, PrecedesCrash: true, Find: fromAudit("message-changed"),
 		Part:      TransportPart,
 		Step:      "Check how that field is encoded and decoded: one that is not exported or is named differently is dropped silently",
 		OnLibrary: "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields"},
@@ -43,7 +43,7 @@ var messageUnsendable = &Rule{
 		Says:  "Encoding or decoding failed in {count} sends from {node} to {peer}",
 		Step:  "Read the quoted error, and make every type that a message can contain known to the codec on both ends",
 	},
-	InLogs: &LogTest{Explains: AnyStep, PrecedesCrash: true, Find: findUnsendable,
+	Check: &Check{Explains: AnyStep, PrecedesCrash: true, Find: findUnsendable,
 		OnLibrary: "Read the quoted error, and make every type that a message can contain known to the codec on both ends"},
 }
 
@@ -82,7 +82,7 @@ var requestFails = &Rule{
 		Says:  "{Node} answered {count} requests from {sender} with an error",
 		Step:  "Find where that node returns the quoted error, and check the values of the request that it fails on",
 	},
-	InLogs: &LogTest{Explains: Elected | Steady | Replicated, Find: findErrorReplies, Requires: []*Rule{messageUnsendable, WrongLastEntry},
+	Check: &Check{Explains: Elected | Steady | Replicated, Find: findErrorReplies, Requires: []*Rule{messageUnsendable, WrongLastEntry},
 		OnLibrary: "Find where that node returns the quoted error, between its server and the library"},
 }
 

@@ -16,6 +16,9 @@ func field(l *recent.Line, f model.Field) say.Value {
 	if l == nil {
 		return say.Value{}
 	}
+	if f == model.HasCommit && l.Proof.Kind() == model.EntryCommitted {
+		f = model.HasIndex
+	}
 	return say.Field(l.Proof, f)
 }
 
@@ -36,6 +39,17 @@ func endOf(l *recent.Line) say.Value   { return indexAt(l, l.End()) }
 
 func between(from, to *recent.Line) say.Value {
 	return say.Elapsed(from.Proof, to.Proof, to.At-from.At)
+}
+
+// sayEnd returns the predicate for a log whose last entry a line shows.
+func sayEnd(last *recent.Line) say.Value {
+	switch {
+	case last.Index == 0:
+		return say.Words("is empty")
+	case last.LogTerm == recent.Unknown:
+		return say.Clause("ends at index {}", indexOf(last))
+	}
+	return say.Clause("ends at index {} with term {}", indexOf(last), termAt(last, last.LogTerm))
 }
 
 // elapsed returns the time between two lines as the end of a sentence.

@@ -14,18 +14,6 @@ import (
 
 // The RequestVote handler.
 
-// DoubleVote requires a node to vote at most once per term.
-var DoubleVote = &Rule{
-	Rule: rule.Rule{
-		Name: causes.DoubleVote, Part: VotePart, Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
-		Title: "vote at most once per term",
-		Says:  "{Node} voted for {rival} and for {sender} in term {request.term}",
-		Step:  "Record each vote in votedFor, grant none to another candidate while it is set, and reset it only when the term increases",
-		Paper: "figure 2, RequestVote",
-	},
-	Proof: "the first vote", Needs: CoversVote | CoversTerm, Violation: causes.DoubleVote,
-}
-
 // A ballot is a vote request that a node receives, and its reply, which may be nil.
 type ballot struct{ request, reply *recent.Line }
 
@@ -48,18 +36,6 @@ func listBallots(lines recent.Lines) (ballots []*ballot) {
 
 func (b *ballot) isGranted() bool { return b.reply != nil && b.reply.Succeeds() }
 
-// StaleLogVote requires a node to vote only for a log that is at least as up to date.
-var StaleLogVote = &Rule{
-	Rule: rule.Rule{
-		Name: causes.StaleLogVote, Part: VotePart, Cause: causes.StaleLogVote, IsMust: true, IsUnsafe: true,
-		Title: "vote only for a log that is at least as up to date",
-		Says:  "{Node} voted for {sender}, whose request said that its log {got.ends}, although {its|their} own log {want.ends}",
-		Step:  "Compare lastLogTerm, then lastLogIndex, with the voter's own last entry before every vote, also for a higher term",
-		Paper: "section 5.4.1",
-	},
-	Proof: "the voter's log", Violation: causes.StaleLogVote,
-}
-
 // VoteRefused is broken where a node refuses candidates whose logs equal its own, in terms that are new to it:
 //
 //	received message peer=1 type=RequestVote term=7 last_log_index=9 last_log_term=1
@@ -74,9 +50,8 @@ var VoteRefused = &Rule{
 			"equal logs included",
 		Paper: "figure 2, RequestVote",
 	},
-	Proof: "the voter's log", Needs: CoversElections | CoversVote,
-	Stalls: NoLeader, Point: catalogue.NoLeader,
-	InLogs: &LogTest{Explains: Elected, Needs: stage.VoteLogs | stage.Sends | stage.Receipts, Find: findRefusedVotes,
+	Point: catalogue.NoLeader,
+	Check: &Check{Explains: Elected, Needs: stage.VoteLogs | stage.Sends | stage.Receipts, Find: findRefusedVotes,
 		Requires: []*Rule{WrongLastEntry},
 		Replaces: causes.ElectionStorm},
 }
@@ -150,6 +125,10 @@ func listDeserving(s *Symptom, n model.NodeID) (ballots []*ballot) {
 
 // isUpToDate reports whether the log of a vote request is known to be at least that of the node with the given run.
 func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
+	if last := s.findLogEnd(run.Before(q)); last != nil && (last.Index == 0 || last.LogTerm != recent.Unknown) {
+		return last.Index == 0 || q.LogTerm > last.LogTerm || q.LogTerm == last.LogTerm && q.Index >= last.Index
+	}
+
 	// Its own requests state its log, which does not change without a leader.
 	grew := run.Where(func(l *recent.Line) bool {
 		return l.Kind == model.Proposed || l.Kind == model.Received && l.Entries != 0 && l.Type == model.MsgApp
@@ -188,7 +167,7 @@ var voteCallExpires = &Rule{
 		Step:  "Raise the timeout of the call, or find out why the voter takes longer than that",
 		Paper: "section 5.6",
 	},
-	InLogs: &LogTest{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findExpiredVoteCalls},
+	Check: &Check{Explains: Elected, Needs: stage.Votes | stage.Receipts, Find: findExpiredVoteCalls},
 }
 
 func findExpiredVoteCalls(s *Symptom) *Finding {
