@@ -117,8 +117,11 @@ func TestHostileSARIF(t *testing.T) {
 			if x.Message.Text == "" || strings.Contains(x.Message.Text, "](") || x.Level != "error" && x.Level != "warning" && x.Level != "note" {
 				t.Fatalf("%+v", x)
 			}
+			if len(x.Locations) != 1 { // GitHub would reject the whole log
+				t.Fatalf("%+v", x)
+			}
 			for _, l := range x.Locations {
-				if p := l.PhysicalLocation; p.ArtifactLocation.URI == "" || strings.HasPrefix(p.ArtifactLocation.URI, "/") || strings.HasPrefix(p.ArtifactLocation.URI, "..") || p.Region.StartLine < 0 {
+				if p := l.PhysicalLocation; p.ArtifactLocation.URI == "" || strings.HasPrefix(p.ArtifactLocation.URI, "/") || strings.HasPrefix(p.ArtifactLocation.URI, "..") || p.Region.StartLine < 1 {
 					t.Fatalf("%+v", l)
 				}
 			}

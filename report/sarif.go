@@ -22,6 +22,10 @@ const (
 	maxResults  = 200 // platforms list some thousands, people read a few
 	fingerprint = "raftdiagFinding/v1"
 	lineHash    = "primaryLocationLineHash" // the only fingerprint that GitHub reads
+
+	// outsideFolder stands for the place of the inputs that are not in the repository. GitHub takes only relative paths, and shows an alert
+	// on a missing file without its source.
+	outsideFolder = "raftdiag-inputs"
 )
 
 // The parts of a SARIF 2.1.0 log that are used, by the names of the standard.
@@ -68,7 +72,7 @@ type (
 		RuleIndex    int               `json:"ruleIndex"`
 		Level        string            `json:"level"`
 		Message      sarifText         `json:"message"`
-		Locations    []sarifLocation   `json:"locations,omitempty"`
+		Locations    []sarifLocation   `json:"locations"`
 		Related      []sarifLocation   `json:"relatedLocations,omitempty"`
 		Fingerprints map[string]string `json:"partialFingerprints"`
 		Properties   map[string]any    `json:"properties,omitempty"`
@@ -85,7 +89,7 @@ type (
 			URI  string `json:"uri"`
 			Base string `json:"uriBaseId"`
 		} `json:"artifactLocation"`
-		Region *sarifRegion `json:"region,omitempty"`
+		Region sarifRegion `json:"region"`
 	}
 	sarifRegion struct {
 		StartLine int64      `json:"startLine"`
@@ -93,8 +97,9 @@ type (
 	}
 )
 
-// SARIF writes the findings as a SARIF 2.1.0 log. A finding has locations where the code at fault
-// or the lines that prove it are in files of the repository (Options.Files).
+// SARIF writes the findings as a SARIF 2.1.0 log. A finding is located at the code at fault, or else at the lines that prove it,
+// where those are in files of the repository (Options.Files). GitHub rejects a whole log if a result has no location, so any other
+// finding is located in outsideFolder.
 func SARIF(w io.Writer, r *model.Report, o Options) error {
 	r = redact.ShownReport(r)
 	run := sarifRun{Results: []sarifResult{}, Invocations: []sarifInvocation{{Successful: r.Verdict != nil}}}
@@ -138,7 +143,7 @@ func SARIF(w io.Writer, r *model.Report, o Options) error {
 				left++
 				continue
 			}
-			run.add(g.Group, n, o)
+			run.add(g.Group, n, r.Inputs, o)
 		}
 	}
 
@@ -156,7 +161,7 @@ func SARIF(w io.Writer, r *model.Report, o Options) error {
 }
 
 // add appends a finding and, if it is new, its rule.
-func (run *sarifRun) add(group string, n sarifFinding, o Options) {
+func (run *sarifRun) add(group string, n sarifFinding, inputs []model.Input, o Options) {
 	rules := &run.Tool.Driver.Rules
 	index := slices.IndexFunc(*rules, func(r sarifRule) bool { return r.ID == n.rule.ID })
 	if index < 0 {
@@ -204,10 +209,33 @@ func (run *sarifRun) add(group string, n sarifFinding, o Options) {
 
 	hash := sha256.Sum256([]byte(strings.Join(identity, "\x00")))
 	result.Fingerprints = map[string]string{fingerprint: hex.EncodeToString(hash[:16])}
+	result.Fingerprints[lineHash] = hex.EncodeToString(hash[:8]) + ":1"
 	if len(result.Locations) > 0 {
-		result.Fingerprints[lineHash] = cmp.Or(o.hashLine(result.Locations[0]), hex.EncodeToString(hash[:8])+":1")
+		result.Fingerprints[lineHash] = cmp.Or(o.hashLine(result.Locations[0]), result.Fingerprints[lineHash])
+	} else {
+		result.Locations = []sarifLocation{o.locateElsewhere(n, inputs)}
 	}
 	run.Results = append(run.Results, result)
+}
+
+// locateElsewhere returns the location of a finding that quotes no file of the repository: its first line, else its test's message,
+// else the first input.
+func (o Options) locateElsewhere(n sarifFinding, inputs []model.Input) sarifLocation {
+	var at model.Quote
+	switch {
+	case len(n.Proof) > 0:
+		at = n.Proof[0]
+	case n.TestFailure != nil:
+		at = n.TestFailure.Shown
+	case len(inputs) > 0:
+		at.Source = inputs[0].Source
+	}
+
+	name := capText(at.Source[strings.LastIndexAny(at.Source, `/\`)+1:])
+	if strings.Trim(name, "-. ") == "" { // a pipe
+		name = "output"
+	}
+	return locate(cmp.Or(o.repositoryPath(at.Source), outsideFolder+"/"+name), at.Line, "")
 }
 
 // A LineHasher is a [Locator] that can read the repository's files.
@@ -219,7 +247,7 @@ type LineHasher interface {
 // hashLine returns the hash of the text at a location, or "" if that cannot be read.
 func (o Options) hashLine(l sarifLocation) string {
 	files, canRead := o.Files.(LineHasher)
-	if !canRead || l.Physical.Region == nil {
+	if !canRead {
 		return ""
 	}
 	return files.HashLine(l.path, l.Physical.Region.StartLine)
@@ -228,12 +256,11 @@ func (o Options) hashLine(l sarifLocation) string {
 func locate(path string, line int64, text string) (l sarifLocation) {
 	l.path = path
 	l.Physical.Artifact.URI, l.Physical.Artifact.Base = (&url.URL{Path: path}).String(), "%SRCROOT%"
-	if line > 0 {
-		l.Physical.Region = &sarifRegion{StartLine: line}
-		text = strings.TrimSpace(capText(text))
-		if text != "" {
-			l.Physical.Region.Snippet = &sarifText{text}
-		}
+	l.Physical.Region.StartLine = max(line, 1) // GitHub requires one
+
+	text = strings.TrimSpace(capText(text))
+	if line > 0 && text != "" {
+		l.Physical.Region.Snippet = &sarifText{text}
 	}
 	return l
 }
