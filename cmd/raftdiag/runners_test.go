@@ -141,6 +141,65 @@ func TestRunnerOutputs(t *testing.T) {
 	}
 }
 
+// electInTurn returns the statements of a new cluster in which node 3 elects each of some nodes in term 1. No node logs a stop.
+func electInTurn(second int, leaders ...int) string {
+	var lines strings.Builder
+	add := func(format string, values ...any) {
+		fmt.Fprintf(&lines, "2026-01-05T10:00:%02d.%06dZ INFO "+format+"\n", append([]any{second, lines.Len()}, values...)...)
+	}
+
+	for node := 1; node <= 3; node++ {
+		add("starting node node=%d term=0 last_index=0 voters=[1,2,3]", node)
+	}
+	for _, node := range leaders {
+		add("sending message node=%d peer=3 type=RequestVote term=1 last_log_index=0 last_log_term=0", node)
+		add("received message node=3 peer=%d type=RequestVote term=1 last_log_index=0 last_log_term=0", node)
+		add("sending message node=3 peer=%d type=RequestVoteReply term=1 granted=true", node)
+		add("received message node=%d peer=3 type=RequestVoteReply term=1 granted=true", node)
+		add("became leader node=%d term=1", node)
+	}
+	return lines.String()
+}
+
+// Two correct clusters are never UNSAFE if their runner may have joined them, and a double vote in one of them is never denied.
+func TestJoinedAttempts(t *testing.T) {
+	const failure, pytestEnd = `<failure message="no"/>`, "=== short test summary info ===\n"
+	junit := func(tests int, failures string) string {
+		return fmt.Sprintf(`<testsuite tests="%d"><testcase name="put">%s<system-out>%%s</system-out></testcase></testsuite>`, tests, failures)
+	}
+	outputs := map[string]string{
+		"passed":                junit(1, ""),
+		"a failure for each":    junit(1, failure+failure),
+		"counted subtests":      junit(3, failure),
+		"subTest in its trace":  junit(1, "<failure>with self.subTest(i=i):</failure>"),
+		"pytest -s with reruns": "=== test session starts ===\n%s" + pytestEnd + "FAILED kv.py::put\n=== 1 failed, 1 rerun in 6.00s ===\n",
+		"pytest -sv with subtests": "=== test session starts ===\nkv.py::put %sSUBFAILED(i=1)\nkv.py::put PASSED\n" + pytestEnd +
+			"SUBFAILED(i=1) kv.py::put\n=== 1 failed, 1 passed, 1 subtests passed in 6.00s ===\n",
+		"a flake of Maven": "[INFO] Running kv.KVTest\n%s[WARNING] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0, Time elapsed: 6 s " +
+			"-- in kv.KVTest\n[ERROR] kv.KVTest.put -- Time elapsed: 3 s <<< FAILURE!\n" +
+			"[WARNING] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0, Flakes: 1\n",
+	}
+
+	correct, faulty := electInTurn(0, 1)+electInTurn(5, 2), electInTurn(0, 1)+electInTurn(5, 1, 2)
+	judge := func(output, lines string) *model.Report {
+		return analyze(t, t.TempDir(), fmt.Appendf(nil, output, lines), "-").report
+	}
+
+	for name, output := range outputs {
+		if r := judge(output, correct); r.Answer.Unsafe || strings.Contains(r.Summary, "safety violation") {
+			t.Errorf("%s: two correct clusters: %s", name, r.Summary)
+		}
+		if r := judge(output, faulty); !strings.Contains(r.Summary, "voted for node 1 and for node 2") {
+			t.Errorf("%s: a double vote: %s", name, r.Summary)
+		}
+	}
+
+	// Without a sign of attempts, the nodes of a failed test have restarted without their state.
+	if r := judge(junit(1, failure), correct); !r.Answer.Unsafe {
+		t.Errorf("a restart: %s", r.Summary)
+	}
+}
+
 // Behind a prefix that the splitter does not know, the runner's line about the failure still forbids OK.
 func TestPrefixedRunnersAreNeverOK(t *testing.T) {
 	healthy := simulateTest(&simapp.Suite{}, "", false)
@@ -177,7 +236,7 @@ func TestRunOfOtherCommands(t *testing.T) {
 		"run --logs healthy false":                                        {[]string{"UNKNOWN", "The command failed."}, 1},
 		"run sh -c 'cat stuck; exit 1'":                                   {[]string{"DOWN", stuckCause}, 1},
 		"run sh -c 'cat suite; exit 1'":                                   {[]string{stuckCause, unsplit, "--logs"}, 1},
-		"run sh -c 'cat calm; exit 1'":                                    {[]string{"UNKNOWN", "none of its 2 clusters", "--logs"}, 1},
+		"run sh -c 'cat calm; exit 1'":                                    {[]string{"UNKNOWN", unsplit, "--logs"}, 1},
 		"run sh -c 'cat passed; exit 1'":                                  {[]string{"the command failed, but no test did"}, 1},
 		"run --fail-on unsafe cat passed":                                 {[]string{"no safety violation in the Raft logs of 2 clusters"}, 0},
 		"run sh -c 'cat build; exit 1'":                                   {[]string{"the tests did not build"}, 1},

@@ -49,7 +49,7 @@ func shownRerun(run model.TestRun) string {
 	case run.Runner == model.Pytest:
 		*last = withoutParameters(*last)
 	case run.Runner == model.Maven, run.Runner == model.Gradle, run.IsRust: // they select by identifiers
-	case run.Runner == "" && len(words) > 3 && words[2] == "-run":
+	case words[0] == "go" && len(words) > 3 && words[2] == "-run":
 		words[3], _, _ = strings.Cut(words[3], "/")
 	case strings.HasPrefix(*last, "^"):
 		*last = matchBeforeMask(*last)
@@ -76,11 +76,14 @@ func withoutParameters(id string) string {
 	return file + "::" + name
 }
 
-var quotedMeta = regexp.MustCompile(`\\(.)`)
+var (
+	quotedMeta = regexp.MustCompile(`\\(.)`)
+	wordBreak  = regexp.MustCompile(` |\\W\+`) // the second follows the name of a suite
+)
 
 // matchBeforeMask takes a pattern for a whole name. It returns one for the words before its first credential, or "" if there are none.
 func matchBeforeMask(pattern string) string {
-	name := quotedMeta.ReplaceAllString(strings.TrimSuffix(pattern[1:], "$"), "$1")
+	name := quotedMeta.ReplaceAllString(wordBreak.ReplaceAllString(strings.TrimSuffix(pattern[1:], "$"), " "), "$1")
 	hidden := secrets.Hide(name)
 
 	same := 0
@@ -89,9 +92,10 @@ func matchBeforeMask(pattern string) string {
 	}
 
 	// The rest of the credential's word, such as token=, would make a credential of whatever follows the pattern.
-	begin := name[:strings.LastIndexByte(name[:same], ' ')+1]
-	if begin == "" {
+	words := strings.Count(name[:same], " ")
+	breaks := wordBreak.FindAllStringIndex(pattern, words)
+	if len(breaks) == 0 {
 		return ""
 	}
-	return "^" + regexp.QuoteMeta(begin)
+	return pattern[:breaks[len(breaks)-1][1]]
 }

@@ -75,6 +75,8 @@ func TestRerunHasNoMask(t *testing.T) {
 		{model.Maven, "KvTest.put[token=abc1]", "mvn test '-Dtest=KvTest#put'", "mvn test '-Dtest=KvTest#put'"},
 		{model.JUnitReport, "put (v1.2) with token=abc1", `npx jest -t '^put \(v1\.2\) with token=abc1$'`, `npx jest -t '^put \(v1\.2\) with '`},
 		{model.JUnitReport, "it's token=abc1", `npx jest -t '^it'\''s token=abc1$'`, `npx jest -t '^it'\''s '`},
+		{model.JUnitReport, "kv > token=abc1 works", `npx jest -t '^kv\W+token=abc1 works$'`, `npx jest -t '^kv\W+'`},
+		{model.JUnitReport, "TestPut/token=abc1", `go test -run '^TestPut$/^token=abc1$' kv`, `go test -run '^TestPut$' kv`},
 		{model.JUnitReport, "token=abc1", `ctest -R '^token=abc1$'`, ""},
 	} {
 		got := HideCredentials(model.TestRun{Runner: c.runner, Name: c.name, Rerun: c.whole})

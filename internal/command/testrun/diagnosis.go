@@ -65,6 +65,7 @@ type judgedRun struct {
 	name   string // unique among the runs
 	report *model.Report
 	note   string // a caveat on the attribution of lines to the run
+	doubt  string // the safety violation that its lines show if they are those of one cluster
 
 	isMixed bool     // see gotest.Run.Mixed
 	toSplit string   // the step that gives an output which is not mixed; empty for Go
@@ -344,7 +345,8 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 		return err
 	}
 	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
-		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
+		run.doubt = describeViolation(run.report)
+		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.doubt,
 			cmp.Or(run.toSplit, "run the test again with go test -v or -json"))
 	} else if q.KeepsRuns && slices.ContainsFunc(run.report.Inputs, func(in model.Input) bool { return in.Events > 0 }) {
 		run.query, err = d.keep(q)
@@ -352,6 +354,14 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 
 	d.runs = append(d.runs, run)
 	return err
+}
+
+// describeViolation returns the summary of an unsafe report, with the broken rule that has led to it.
+func describeViolation(r *model.Report) string {
+	if i := slices.IndexFunc(r.Answer.Deviations, func(d model.Deviation) bool { return d.Explains }); i >= 0 {
+		return r.Summary + ". " + r.Answer.Deviations[i].Summary
+	}
+	return r.Summary
 }
 
 // addUnattributed covers outputs that look like a Raft log as a whole, although no run has Raft lines: parallel tests have printed them, or

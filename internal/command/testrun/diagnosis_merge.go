@@ -34,11 +34,18 @@ func (d *Diagnosis) merge() *model.Report {
 				note(fmt.Sprintf("%s did not fail, but its logs show a safety violation: %s", run.name, run.report.Summary))
 			} else if run.hasBreach() {
 				note(fmt.Sprintf("%s did not fail, but its logs show a broken invariant: %s", run.name, run.report.Summary))
+			} else if run.doubt != "" {
+				note(fmt.Sprintf("%s did not fail, but its logs come from several clusters, or show a safety violation: %s", run.name, run.doubt))
 			}
 		}
 		if len(runs) == 0 {
 			runs = []judgedRun{d.unjudged(d.failed[0])}
 		}
+
+		// Of equal answers, the first is shown. pytest prints the message of the last attempt only.
+		lacksMessage := func(run judgedRun) bool { return run.Runner != "" && run.Number < run.Runs && run.Failure == nil }
+		hasMessage := func(run judgedRun) bool { return !lacksMessage(run) }
+		runs = slices.Concat(slices.DeleteFunc(slices.Clone(runs), lacksMessage), slices.DeleteFunc(runs, hasMessage))
 	}
 
 	for _, run := range runs {

@@ -24,11 +24,24 @@ func (d *Diagnosis) suiteTest(ctx context.Context, o analysis.Output, r *gotest.
 		return nil
 	}
 
+	if r.Outcome == model.TestPassed {
+		if isHealthy, err := d.judgeIfHealthy(ctx, o, r); isHealthy || err != nil {
+			return err
+		}
+	}
+
 	p, own, err := d.copyOnce(ctx, o, r)
 	if err != nil {
 		return err
 	}
 	defer p.close()
+
+	// A runner need not mark the attempts and subtests of a test that passes, and no test passes after all its nodes have lost their logs.
+	if mayBeRepeated := r.IsRepeated || r.Outcome == model.TestPassed; mayBeRepeated && p != nil {
+		if isJudged, err := d.judgeRepeated(ctx, p, r); isJudged || err != nil {
+			return err
+		}
+	}
 
 	before := len(d.runs)
 	switch {
@@ -150,10 +163,16 @@ func (s *testStream) isBetterThan(o *testStream) bool {
 func (d *Diagnosis) copyOnce(ctx context.Context, o analysis.Output, r *gotest.Run) (*excerpt, *testStream, error) {
 	var kept []*testStream
 	var logged *model.Quote
+	var quoted *testStream
 	for _, run := range r.Streams() {
 		s, err := d.readStream(ctx, o, run)
 		if err != nil {
 			return nil, nil, err
+		}
+
+		if s.IsQuoted() {
+			quoted = s
+			continue
 		}
 
 		logged = cmp.Or(logged, s.logged)
@@ -164,7 +183,11 @@ func (d *Diagnosis) copyOnce(ctx context.Context, o analysis.Output, r *gotest.R
 		}
 	}
 
-	if !slices.ContainsFunc(kept, func(s *testStream) bool { return s.total > 0 }) {
+	hasEvents := func(s *testStream) bool { return s.total > 0 }
+	if quoted != nil && !slices.ContainsFunc(kept, hasEvents) {
+		kept = []*testStream{quoted}
+	}
+	if !slices.ContainsFunc(kept, hasEvents) {
 		return nil, nil, nil
 	}
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/model"
@@ -89,7 +88,7 @@ func (d *Diagnosis) judgeUnsplit(ctx context.Context, p *excerpt, block *gotest.
 			unplaced = append(unplaced, r)
 		}
 	}
-	return d.judgeUnplaced(ctx, u, unplaced)
+	return d.judgeUnplaced(ctx, u, unplaced, unsplitLines)
 }
 
 // judgeEachCluster judges the clusters of tests that did not fail.
@@ -115,7 +114,8 @@ func (d *Diagnosis) judgeEachCluster(ctx context.Context, u unsplitOutput, tests
 // judgePlaced judges a failed test if its lines are known after all: their group is its name, the command ran a single cluster, or
 // one cluster ran between the previous result and its own.
 func (d *Diagnosis) judgePlaced(ctx context.Context, u unsplitOutput, r *gotest.Run) error {
-	if groups := slices.DeleteFunc(slices.Clone(u.groups), func(g string) bool { return !isNamedAfter(g, r.Name) }); len(groups) > 0 {
+	groups := slices.DeleteFunc(slices.Clone(u.groups), func(g string) bool { return !isNamedAfter(g, r.Name) })
+	if hasRunOnce := r.Runs == 0 && !r.IsRepeated; hasRunOnce && len(groups) > 0 { // all attempts have the same name
 		lines := &excerpt{Output: u.lines.Output, before: u.lines.before}
 		defer lines.close()
 		return d.judgeExcerpt(ctx, judgedRun{TestRun: r.TestRun, groups: groups}, lines)
@@ -146,13 +146,14 @@ func isNamedAfter(group, test string) bool {
 }
 
 // judgeUnplaced handles failed tests of which any cluster may be the own. A test that passes may leave its cluster stalled, so only
-// a cluster that breaks a rule of Raft is reported: that is a bug, whichever test has met it.
-func (d *Diagnosis) judgeUnplaced(ctx context.Context, u unsplitOutput, failed []*gotest.Run) error {
+// a cluster that breaks a rule of Raft is reported: that is a bug, whichever test has met it. The other tests get the summary. That does
+// not say that no rule is broken, since a lost log looks like the start of another cluster.
+func (d *Diagnosis) judgeUnplaced(ctx context.Context, u unsplitOutput, failed []*gotest.Run, summary string) error {
 	if len(failed) == 0 {
 		return nil
 	}
 
-	var faulty []*testCluster
+	var faulty, doubtful []*testCluster
 	for _, c := range u.all {
 		probe := Diagnosis{q: d.q, names: map[string]bool{}}
 		probe.q.KeepsRuns, probe.q.StuckWrites = false, nil
@@ -163,13 +164,15 @@ func (d *Diagnosis) judgeUnplaced(ctx context.Context, u unsplitOutput, failed [
 		}
 		if slices.ContainsFunc(probe.runs, judgedRun.breaksRule) {
 			faulty = append(faulty, c)
+		} else if slices.ContainsFunc(probe.runs, func(r judgedRun) bool { return r.doubt != "" }) {
+			doubtful = append(doubtful, c)
 		}
 	}
+	faulty = append(faulty, doubtful...)
 
 	// The tests and their clusters are in the same order. If their numbers differ, any pairing is as good as another.
-	summary := unsplitLines
-	if len(faulty) == 0 {
-		summary += ", and " + describeClusters(u.all)
+	if slices.ContainsFunc(u.all, func(c *testCluster) bool { return c.isParallel }) {
+		summary += ", and several clusters ran at once"
 	}
 	for i, r := range failed {
 		if i >= len(faulty) {
@@ -183,16 +186,6 @@ func (d *Diagnosis) judgeUnplaced(ctx context.Context, u unsplitOutput, failed [
 		}
 	}
 	return nil
-}
-
-func describeClusters(all []*testCluster) string {
-	switch {
-	case slices.ContainsFunc(all, func(c *testCluster) bool { return c.isParallel }):
-		return "several clusters ran at once"
-	case len(all) <= 1:
-		return "those lines show no broken rule"
-	}
-	return "none of its " + phrase.Count(len(all)) + " clusters shows a broken rule"
 }
 
 // breaksRule reports whether a run's answer blames the program, and not a fault that a test can inject.

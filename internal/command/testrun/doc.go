@@ -16,6 +16,9 @@
 // It gets the one that its group or its place among the results identifies. Failing that, the failed tests get the clusters that break
 // a rule, in order and with a caveat (diagnosis_unsplit.go). A failed command without a known runner counts as one such test.
 //
+// Each attempt and subtest that the runner keeps apart is a run. Where it has joined them, and in any test that passed, the test's own
+// lines are separated in the same way (diagnosis_repeated.go). A failed test without a sign of them is one run, whose nodes may restart.
+//
 // # Lines that are left out
 //
 // A stopped node may go on logging after its successor has started, even in the next test. raftdiag leaves such a line out if

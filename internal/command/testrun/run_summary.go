@@ -1,6 +1,7 @@
 package testrun
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -110,6 +111,6 @@ func (r *runner) writeCheckedSuite() {
 	}
 	if len(unjudged) > 0 {
 		r.warn(fmt.Sprintf("safety was not checked in %s, whose lines may be mixed with others (hint: %s)",
-			phrase.CountOf(len(unjudged), "cluster"), unjudged[0].Unsplit))
+			phrase.CountOf(len(unjudged), "cluster"), cmp.Or(unjudged[0].Unsplit, unjudged[0].toSplit)))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
@@ -20,13 +21,27 @@ type exception struct {
 	file       string // of the outermost frame in Python, which is the test's own
 	class      string // of a Java test
 	hasFrames  bool
+	calls      []javaCall // of its stack trace
+}
+
+// A javaCall is a frame of a stack trace.
+type javaCall struct{ class, method string }
+
+func outerClass(class string) string {
+	name, _, _ := strings.Cut(class[strings.LastIndexByte(class, '.')+1:], "$")
+	return name
+}
+
+// passes reports whether the stack trace has a frame in a class, by its simple name, or in a method. The other is empty.
+func (e *exception) passes(class, method string) bool {
+	return slices.ContainsFunc(e.calls, func(c javaCall) bool { return outerClass(c.class) == class || c.method == method })
 }
 
 var (
 	pythonSite   = regexp.MustCompile(`^(?:(\S+\.py):(\d+):(?: |$)|  File "(.+)", line (\d+))`)
 	pythonRaised = regexp.MustCompile(`^(?:[\w.]*(?:Error|Exception|Timeout)|Failed)(?:$|: )`)
 
-	javaFrame   = regexp.MustCompile(`^\s+at (?:\S*/)?([\w.$]+)\.[^.(]+\((\S+:\d+)?`)
+	javaFrame   = regexp.MustCompile(`^\s+at (?:\S*/)?([\w.$]+)\.([^.(]+)\((\S+:\d+)?`)
 	javaBrief   = regexp.MustCompile(`^([\w.$]+) at (\S+:\d+)$`) // Gradle's default form
 	javaType    = regexp.MustCompile(`^(?:[a-z_]\w*\.)+([A-Z][\w$]*)`)
 	javaTrailer = regexp.MustCompile(`^(\s|Caused by:)`)
@@ -56,14 +71,10 @@ func (e *exception) readJava(q model.Quote) bool {
 	frame := javaFrame.FindStringSubmatch(q.Text)
 	switch {
 	case frame != nil:
-		outer := func(class string) string {
-			name, _, _ := strings.Cut(class[strings.LastIndexByte(class, '.')+1:], "$")
-			return name
+		if outerClass(frame[1]) == outerClass(e.class) {
+			e.site = cmp.Or(e.site, frame[3])
 		}
-		if outer(frame[1]) == outer(e.class) {
-			e.site = cmp.Or(e.site, frame[2])
-		}
-		e.hasFrames = true
+		e.hasFrames, e.calls = true, append(e.calls, javaCall{frame[1], frame[2]})
 	case e.text == "":
 		e.text, e.shown = javaType.ReplaceAllString(strings.TrimSpace(q.Text), "$1"), q
 		if m := javaBrief.FindStringSubmatch(e.text); m != nil {

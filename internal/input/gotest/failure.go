@@ -41,7 +41,7 @@ func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program
 	if r.IsRust {
 		return r.readRustFailure(output, source)
 	}
-	if r.Runner != "" {
+	if r.Runner != "" && !r.isOfGo {
 		return r.quoteException(source)
 	}
 
@@ -70,6 +70,11 @@ func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program
 
 // eachLine calls yield with the run's own lines, up to the first that cannot be read.
 func (r *Run) eachLine(output io.ReaderAt, yield func(line int64, text string)) {
+	if r.isXML {
+		_ = r.eachXMLLine(output, yield) // it has been decoded before
+		return
+	}
+
 	in, isMidLine := bufio.NewReader(nil), false
 	for _, s := range r.spans {
 		in.Reset(io.NewSectionReader(output, s.from, s.to-s.from))

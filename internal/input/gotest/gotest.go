@@ -6,8 +6,8 @@
 // tracker.go and group.go assign lines to runs. copy.go and save.go write the lines of one run.
 // failure.go reads why it failed, timeout.go reads the goroutine dump of a
 // timeout, and module.go quotes the source under test. The files cargo*.go cover Rust.
-// pytest.go, surefire.go, gradle.go and junit*.go read the other runners, suite.go has what those share, exception.go reads their
-// failures, and rerun.go gives the command for one test.
+// pytest*.go, surefire.go, gradle.go and junit*.go read the other runners, suite.go has what those share, exception.go reads their
+// failures, and rerun*.go give the command for one test.
 package gotest
 
 import (
@@ -37,6 +37,9 @@ type Run struct {
 	Aborted     bool // the test binary or its output ended during it
 	Cut         bool // Save could not write its first lines, or its Runner has dropped the last
 
+	// IsRepeated is set if its lines may be those of several attempts or subtests, which its Runner does not keep apart.
+	IsRepeated bool
+
 	// Shared has lines that it or another test may have printed: those of the parallel Rust tests of a binary, or of a Java class.
 	// It may be nil, and may itself have a Shared, with the lines of a wider set of tests.
 	Shared *Run
@@ -60,6 +63,7 @@ type Run struct {
 
 	isIndented bool // by nextest
 	isXML      bool // its spans are the contents of elements
+	isOfGo     bool // those have what go test has printed for it
 }
 
 // A span is a range of consecutive lines of the output.
@@ -67,6 +71,7 @@ type span struct {
 	line, lines int64 // the number of the first, from 1, and how many
 	from, to    int64 // bytes
 	origin      origin
+	skips       int // in XML, how many of its first lines of output are those of an earlier attempt
 }
 
 // An origin is the path by which a line reached the output.
@@ -83,6 +88,7 @@ const (
 	stderr
 	records // pytest's copy of what package logging has handled, in the report
 	live    // the same while the test runs
+	quoted  // the log records in the text of a failure, in XML
 )
 
 // All returns runs and their subtests, each before its subtests.

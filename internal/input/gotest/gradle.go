@@ -27,6 +27,7 @@ var (
 // A gradleReader reads the console of Gradle, which by default names only the tests that fail, and shows no output.
 type gradleReader struct {
 	runs   []*Run
+	failed []gradleFailure
 	byName map[string]*Run
 	loose  Run // what a class or a worker has printed outside of its tests
 
@@ -35,6 +36,13 @@ type gradleReader struct {
 	stream  origin // of those, or 0 for its exception
 
 	isGradle, isOver, isAlone bool
+}
+
+// A gradleFailure gets its command at the end, since that depends on the stack trace.
+type gradleFailure struct {
+	*Run
+	task string
+	path []string
 }
 
 func (g *gradleReader) line(at span, text string) {
@@ -72,7 +80,7 @@ func (g *gradleReader) event(name, event string) {
 
 	// A test that has a result runs again if it is retried.
 	r := g.byName[name]
-	if r == nil || r.state == over && event != "STANDARD_OUT" && event != "STANDARD_ERROR" {
+	if r == nil || r.state == over {
 		r = g.add(name, path)
 	}
 
@@ -82,7 +90,7 @@ func (g *gradleReader) event(name, event string) {
 		r.Outcome, r.state = model.TestPassed, over
 	case "FAILED":
 		r.Outcome, r.state, r.thrown = model.TestFailed, over, &exception{class: path[0]}
-		r.Rerun = rerunGradle(g.task, path)
+		g.failed = append(g.failed, gradleFailure{r, g.task, path})
 	case "SKIPPED":
 		r.state = over
 	}
@@ -114,6 +122,10 @@ func (g *gradleReader) finish() []*Run {
 	runs := slices.DeleteFunc(g.runs, isSkipped)
 	if !g.isGradle || len(runs) == 0 {
 		return nil
+	}
+
+	for _, f := range g.failed {
+		f.Rerun = rerunGradle(f.task, f.path, f.thrown)
 	}
 
 	// Gradle always logs a failure, so a test without a result has passed, unless the output ends during it.

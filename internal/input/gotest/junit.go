@@ -8,6 +8,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
@@ -20,6 +21,9 @@ var (
 	junitRoot = regexp.MustCompile(`^\x{FEFF}?(?:\s|<\?.*?\?>|(?s:<!--.*?-->)|<!DOCTYPE[^>]*>)*<testsuites?[\s>/]( *name="raftdiag")?`)
 	// ctestCut matches what CTest puts in the place of the output beyond its limit.
 	ctestCut = regexp.MustCompile(`test output was removed since it exceeds the threshold`)
+	// nodeTotal matches the comments with which node's report ends.
+	nodeTotal        = regexp.MustCompile(`^ (tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+ $`)
+	subtestSeparator = regexp.MustCompile(`/| > `)
 )
 
 // ErrOwnReport is the error for a JUnit report of raftdiag.
@@ -34,37 +38,50 @@ func IsOwnJUnit(head []byte) bool {
 	return m != nil && len(m[1]) > 0
 }
 
-// A junitReader reads JUnit XML. The format has no standard: see junit_dialect.go.
+// A junitReader reads JUnit XML. The format has no standard, so it takes a test's output from every element that can hold it:
+//
+//	<testsuite>
+//	  <testcase>
+//	    <failure>from gotestsum</failure>
+//	    <rerunFailure><system-out>of another attempt, from Surefire and nextest</system-out></rerunFailure>
+//	    <system-out>from most runners</system-out>
+//	  </testcase>
+//	  <!-- from node -->
+//	  <system-out>of any test of the suite</system-out>
+//	</testsuite>
 type junitReader struct {
 	in      *xml.Decoder
 	dialect *junitDialect
 	runs    []*Run
 
-	suites []*junitSuite // that are open, the innermost last
-	test   *junitCase    // that is open; may be nil
-	ended  *Run          // the last test, until the next element begins
+	suites []*junitSuite // that are open, the innermost last; the first is the report itself
+	closed []*junitSuite // each after those within it
+
+	test     *junitCase // that is open; may be nil
+	attempt  *junitCase // of that test, if its element is open
+	previous *junitCase // the last test; may be nil
+	ended    *Run       // has the lines of the last test or suite, until the next element begins
 }
 
 // A junitSuite has the output that its runner does not assign to a test.
 type junitSuite struct {
 	name   string
 	shared *Run
-	first  int // the index in runs of its first test
-}
 
-type junitCase struct {
-	*Run
-	class, name string
-	isSkipped   bool
+	from, to int // the indexes in runs of its tests
+	unlisted int // the tests that it counts, less the elements so far
+
+	groups map[string]bool // the names that other tests' names begin with, such as a for a/b or "a > b"
 }
 
 func readJUnit(r io.Reader) ([]*Run, error) {
 	j := junitReader{in: newXMLDecoder(r), dialect: plainDialect}
+	j.beginSuite(xml.StartElement{})
 	for {
 		at := j.position()
 		token, err := j.in.Token()
 		if errors.Is(err, io.EOF) {
-			return j.runs, nil
+			return j.finish(), nil
 		}
 
 		switch t := token.(type) {
@@ -73,7 +90,7 @@ func readJUnit(r io.Reader) ([]*Run, error) {
 		case xml.EndElement:
 			j.end(t.Name.Local)
 		case xml.Comment:
-			j.comment(at)
+			j.comment(at, t)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%w (hint: let the runner finish its JUnit report, or pass its console output)", err)
@@ -94,6 +111,10 @@ func attribute(e xml.StartElement, name string) string {
 	return ""
 }
 
+func isAttempt(element string) bool {
+	return slices.Contains([]string{"rerunFailure", "rerunError", "flakyFailure", "flakyError"}, element)
+}
+
 func (j *junitReader) start(e xml.StartElement) error {
 	j.ended = nil
 	if j.dialect == plainDialect {
@@ -101,103 +122,106 @@ func (j *junitReader) start(e xml.StartElement) error {
 	}
 
 	switch name := e.Name.Local; {
-	case name == "testsuite":
-		j.suites = append(j.suites, &junitSuite{name: attribute(e, "name"), shared: &Run{isXML: true}, first: len(j.runs)})
-	case name == "testcase":
-		j.test = &junitCase{Run: &Run{isXML: true}, class: attribute(e, "classname"), name: attribute(e, "name")}
-		j.test.Outcome = model.TestPassed
 	case name == "system-out":
 		return j.readOutput(stdout)
 	case name == "system-err":
 		return j.readOutput(stderr)
-	case j.test == nil:
-	case name == "failure", name == "error":
+	case name == "failure", name == "error", name == "stackTrace":
 		return j.readFailure(e)
+	case j.test == nil && name == "testsuite":
+		j.beginSuite(e)
+	case j.test == nil && name == "testcase":
+		j.test = j.newCase(e)
+	case j.test == nil:
 	case name == "skipped":
 		j.test.isSkipped = true
-	default: // such as Surefire's rerunFailure, with the output of another attempt
-		return j.in.Skip()
+	case isAttempt(name):
+		j.attempt = j.test.addAttempt(e, j.position())
 	}
 	return nil
+}
+
+func (j *junitReader) suite() *junitSuite { return j.suites[len(j.suites)-1] }
+
+func (j *junitReader) beginSuite(e xml.StartElement) {
+	tests, _ := strconv.Atoi(attribute(e, "tests")) // it may be missing
+	j.suites = append(j.suites, &junitSuite{name: attribute(e, "name"), shared: &Run{isXML: true}, from: len(j.runs), unlisted: tests,
+		groups: map[string]bool{}})
+}
+
+func (j *junitReader) newCase(e xml.StartElement) *junitCase {
+	c := &junitCase{Run: &Run{isXML: true}}
+	c.Outcome = model.TestPassed
+	c.class, c.name, c.file = attribute(e, "classname"), attribute(e, "name"), attribute(e, "file")
+	for _, s := range j.suites[1:] {
+		c.suites = append(c.suites, s.name)
+	}
+	return c
 }
 
 // readText returns the text of the element that has just begun, and its span.
 func (j *junitReader) readText() (text string, at span, err error) {
 	var all strings.Builder
-	for at = j.position(); ; {
+	at = j.position()
+	for depth := 0; ; {
 		at.to = j.in.InputOffset()
 		token, err := j.in.Token()
+		if err != nil {
+			return "", at, err
+		}
+
 		switch t := token.(type) {
 		case xml.CharData:
 			all.Write(t)
 		case xml.StartElement:
-			err = j.in.Skip()
+			depth++
 		case xml.EndElement:
-			return all.String(), at, nil
-		}
-		if err != nil {
-			return "", at, err
+			if depth == 0 {
+				return all.String(), at, nil
+			}
+			depth--
 		}
 	}
 }
 
 func (j *junitReader) readOutput(stream origin) error {
 	text, at, err := j.readText()
-	if err != nil || strings.TrimSpace(text) == "" {
+	if err != nil {
 		return err
 	}
 
-	var r *Run
-	if j.test != nil {
-		r = j.test.Run
-	} else if n := len(j.suites); n > 0 {
-		r = j.suites[n-1].shared
-	} else {
-		return nil
-	}
+	c := cmp.Or(j.attempt, j.test, &junitCase{Run: j.suite().shared})
+	c.Cut = c.Cut || ctestCut.MatchString(text[max(0, len(text)-200):])
 
 	// pytest puts its captured log before the standard output, in the same element.
-	at.origin = stream
-	if strings.Contains(text[:min(len(text), 100)], "- Captured Log -") {
-		r.spans = append(r.spans, span{line: at.line, from: at.from, to: at.to, origin: records})
+	for _, at.origin = range []origin{records, stream} {
+		c.addOutput(at, text)
 	}
-	r.spans, r.Cut = append(r.spans, at), r.Cut || ctestCut.MatchString(text[max(0, len(text)-200):])
 	return nil
 }
 
+// readFailure reads a failure of a test. One outside of all tests is that of its suite.
 func (j *junitReader) readFailure(e xml.StartElement) error {
 	text, at, err := j.readText()
-	if err != nil || j.test.Outcome == model.TestFailed {
+	if err != nil {
 		return err
 	}
 
-	thrown := &exception{class: j.test.class}
-	isJava := javaType.MatchString(strings.TrimSpace(text))
-	for i, line := range strings.Split(text, "\n") {
-		q := model.Quote{Line: at.line + int64(i), Text: line}
-		switch {
-		case j.dialect == pytestDialect:
-			thrown.readPython(q)
-		case isJava:
-			thrown.readJava(q)
-		case thrown.text == "":
-			thrown.text, thrown.shown = strings.TrimSpace(line), q
-		}
+	if j.test != nil {
+		cmp.Or(j.attempt, j.test).addFailure(at, attribute(e, "message"), text)
+		return nil
 	}
 
-	// Other languages put a type or a location before the message.
-	message, _, _ := strings.Cut(strings.TrimSpace(attribute(e, "message")), "\n")
-	if message != "" && (thrown.text == "" || !isJava && j.dialect != pytestDialect) {
-		thrown.text, thrown.shown = message, model.Quote{Line: at.line, Text: message}
-	}
-
-	j.test.Outcome, j.test.thrown = model.TestFailed, thrown
+	j.test = j.newCase(xml.StartElement{})
+	j.test.class = j.suite().name
+	j.test.addFailure(at, attribute(e, "message"), text)
+	j.endTest()
 	return nil
 }
 
 // comment reads what node's runner writes after a test for each call of t.diagnostic.
-func (j *junitReader) comment(at span) {
-	if j.ended != nil && j.dialect == nodeDialect {
+func (j *junitReader) comment(at span, text []byte) {
+	if j.ended != nil && !nodeTotal.Match(text) {
 		at.to, at.origin = j.in.InputOffset(), stdout
 		j.ended.spans = append(j.ended.spans, at)
 	}
@@ -205,34 +229,67 @@ func (j *junitReader) comment(at span) {
 
 func (j *junitReader) end(element string) {
 	j.ended = nil
-	switch n := len(j.suites); {
+	switch {
+	case isAttempt(element):
+		j.attempt = nil
 	case element == "testcase" && j.test != nil:
 		j.endTest()
-	case element == "testsuite" && n > 0:
-		j.endSuite(j.suites[n-1])
-		j.suites = j.suites[:n-1]
+	case element == "testsuite" && j.test == nil && len(j.suites) > 1:
+		j.endSuite()
 	}
 }
 
 func (j *junitReader) endTest() {
-	c := j.test
-	j.test = nil
-	if c.isSkipped && c.Outcome != model.TestFailed {
+	c, s := j.test, j.suite()
+	j.test, j.attempt = nil, nil
+	for _, open := range j.suites {
+		open.unlisted--
+	}
+
+	c.hasSubtests = s.groups[c.name]
+	for _, at := range subtestSeparator.FindAllStringIndex(c.name, -1) {
+		s.groups[c.name[:at[0]]] = true
+	}
+
+	isUnrun := c.isSkipped && c.Outcome != model.TestFailed
+	if isUnrun || c.hasSubtests && c.isBare { // gotestsum lists the parent of a failed subtest after it
 		return
 	}
 
-	outcome := c.Outcome
-	c.TestRun = j.dialect.name(c.class, c.name)
-	c.Outcome, c.ToCapture = outcome, j.dialect.toCapture
-	j.runs, j.ended = append(j.runs, c.Run), c.Run
+	c.follow(j.previous)
+	if p := j.previous; p != nil && p.isRetried {
+		p.label(j.dialect)
+	}
+	for _, attempt := range c.inOrder() {
+		attempt.label(j.dialect)
+		j.runs = append(j.runs, attempt.Run)
+	}
+	j.previous, j.ended = c, c.Run
 }
 
-func (j *junitReader) endSuite(s *junitSuite) {
-	tests := j.runs[s.first:]
-	if len(s.shared.spans) == 0 || len(tests) == 0 {
-		return
+func (j *junitReader) endSuite() {
+	s := j.suite()
+	j.suites, j.closed = j.suites[:len(j.suites)-1], append(j.closed, s)
+	s.to, j.ended = len(j.runs), s.shared
+}
+
+func (j *junitReader) finish() []*Run {
+	for len(j.suites) > 0 {
+		j.endSuite()
 	}
 
-	s.shared.Runner, s.shared.Name, s.shared.ToCapture = tests[0].Runner, cmp.Or(s.name, tests[0].Name), j.dialect.toCapture
-	shareLoose(tests, s.shared, len(tests) == 1, true)
+	for _, s := range j.closed {
+		tests := j.runs[s.from:s.to]
+
+		// pytest counts each subtest, and puts the output of all into the element of their test.
+		for _, r := range tests {
+			r.IsRepeated = r.IsRepeated || s.unlisted > 0
+		}
+
+		if len(s.shared.spans) > 0 && len(tests) > 0 {
+			s.shared.Runner, s.shared.Name, s.shared.ToCapture = tests[0].Runner, cmp.Or(s.name, tests[0].Name), j.dialect.toCapture
+			shareLoose(tests, s.shared, len(tests) == 1, true)
+		}
+	}
+	return j.runs
 }

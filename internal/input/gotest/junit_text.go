@@ -5,8 +5,11 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"math"
 	"regexp"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // newXMLDecoder returns a decoder for what runners write, which is not always valid XML.
@@ -42,6 +45,9 @@ var (
 
 	pytestCaptured = regexp.MustCompile(`^-+ Captured (Log|Out|Err) -+$`)
 	jestMessage    = regexp.MustCompile(`^ +"message": (".*"),?$`)
+
+	// quotedRecord matches a logger's line in the text of a failure. Source lines and stack frames are indented, and have no time.
+	quotedRecord = regexp.MustCompile(`^(\{".*\}$|(time|ts|level)=|(TRACE|DEBUG|INFO|WARN)|\s*\S{0,24} ?\d\d:\d\d:\d\d)`)
 )
 
 // eachXMLLine calls yield with each line of output in the spans of a run, and with the number of the line of XML that has it.
@@ -52,25 +58,60 @@ func (r *Run) eachXMLLine(output io.ReaderAt, yield func(line int64, text string
 			return err
 		}
 
-		isOfJest := strings.HasPrefix(text, "[\n  {\n")
-		line, isRecord := s.line-1, false
-		for part := range strings.Lines(text) {
-			line++
-			part = plainText([]byte(escapes.Replace(part)))
-			switch m := pytestCaptured.FindStringSubmatch(part); {
-			case m != nil:
-				isRecord = m[1] == "Log"
-			case isRecord != (s.origin == records), strings.TrimSpace(part) == "":
-			case isOfJest:
-				for printed := range strings.Lines(readJestMessage(part)) {
-					yield(line, plainText([]byte(printed)))
-				}
-			default:
-				yield(line, part)
-			}
+		lines := listOutput(text, s.origin, math.MaxInt)
+		for _, q := range lines[min(s.skips, len(lines)):] {
+			yield(s.line+q.Line, q.Text)
 		}
 	}
 	return nil
+}
+
+// listOutput returns the lines of one origin in the text of an element, numbered from 0 among all its lines. It stops once it has enough.
+func listOutput(text string, from origin, enough int) (lines []model.Quote) {
+	if from == records && !strings.Contains(text, "- Captured Log -") {
+		return nil
+	}
+
+	isOfJest := strings.HasPrefix(text, "[\n  {\n")
+	number, captured := int64(-1), ""
+	add := func(line string) { lines = append(lines, model.Quote{Line: number, Text: line}) }
+	for line := range strings.Lines(text) {
+		if len(lines) >= enough {
+			break
+		}
+
+		number++
+		plain := withoutColour([]byte(escapes.Replace(strings.TrimRight(line, "\r\n"))))
+		switch m, line := match(pytestCaptured, "- Captured ", plain), string(plain); {
+		case m != nil:
+			captured = string(m[1])
+		case (captured == "Log") != (from == records), !isOfOrigin(line, from):
+		case isOfJest:
+			for printed := range strings.Lines(readJestMessage(line)) {
+				add(plainText([]byte(printed)))
+			}
+		case captured == "Out":
+			add(trimSubtestResult(line))
+		default:
+			add(line)
+		}
+	}
+	return lines
+}
+
+// isOfOrigin reports whether a line is output of the given origin. The text of a failure has other lines too.
+func isOfOrigin(line string, from origin) bool {
+	switch {
+	case strings.TrimSpace(line) == "":
+		return false
+	case from == quoted:
+		return quotedRecord.MatchString(line)
+	case from == logged:
+		return isLogged([]byte(line)) && !goFrame.MatchString(line)
+	case from == direct:
+		return !goFrame.MatchString(line)
+	}
+	return true
 }
 
 // decodeXML returns the text of a part of an element, or of a comment.

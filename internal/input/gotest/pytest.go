@@ -10,21 +10,26 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-const pytestResults = `PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN`
+const (
+	pytestResults = `PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN`
+
+	// pytestNode captures the file and the name in an ID. Parameters may have brackets of their own, and pytest-xdist may add a group.
+	pytestNode = `([^\s:]+\.py)::([\w:]+(?:\[(?:[^\[\]]|\[[^\[\]]*\])*\]|\[.*?\])?)(?:@\S+)?`
+)
 
 // The lines of pytest's terminal reporter. With -s it prints a test's ID, its output and its result without a line break between them.
 var (
-	pytestID     = regexp.MustCompile(`^([^\s:]+\.py)::([\w:]+(?:\[.*?\])?)(?: <- \S+)?(?: |$)`)
+	pytestID     = regexp.MustCompile(`^` + pytestNode + `(?: <- \S+)?(?: |$)`)
 	pytestResult = regexp.MustCompile(`^(` + pytestResults + `)(?:(?: \(.*\))? *(?:\[ *[\d/%]+\])?$|([^\s:\]].*))`)
 	pytestWorker = regexp.MustCompile(`^\[gw\d+\] (?:\[ *[\d/%]+\] )?(` + pytestResults + `) `)
-	pytestMarks  = regexp.MustCompile(`^(?:\S+\.py )?(?:[.FEsxXR]*(?: *\[ *[\d/%]+\])?$|[.FEsxXR]*(\d\d[\d:].*|[{\[].*)|\.+(.*))`)
+	pytestMarks  = regexp.MustCompile(`^(?:\S+\.py )?(?:[.FEsxXRu]*(?: *\[ *[\d/%]+\])?$|[.FEsxXRu]*(\d\d[\d:].*|[{\[].*)|\.+(.*))`)
 	pytestPart   = regexp.MustCompile(`^=+ (test session starts|FAILURES|ERRORS|X?PASSES|XFAILURES` +
 		`|(?:warnings|\w+ test) summary.*|slowest .*) =+$`)
 	pytestHeading = regexp.MustCompile(`^_+ (?:ERROR at (setup|call|teardown) of )?([^_ ].*?|_\w.*?) _+$`)
-	pytestSection = regexp.MustCompile(`^-+ (Captured|live) (stdout|stderr|log) \w+ -+$`)
-	pytestListed  = regexp.MustCompile(`^(PASSED|FAILED|ERROR) ([^\s:]+\.py)::([\w:]+(?:\[.*?\])?)(?: - (.*))?$`)
+	pytestSection = regexp.MustCompile(`^-+ (Captured|live) (stdout|stderr|log) (\w+) -+$`)
+	pytestListed  = regexp.MustCompile(`^(PASSED|FAILED|ERROR) ` + pytestNode + `(?: - (.*))?$`)
 	pytestTotals  = regexp.MustCompile(`^(?:=+ )?((?:\d+ (?:failed|passed|errors?|skipped|deselected` +
-		`|xfailed|xpassed|warnings?|rerun)(?:, )?)+)` +
+		`|xfailed|xpassed|warnings?|rerun|subtests? \w+)(?:, )?)+)` +
 		` in [\d.]+s(?: \([\d:]+\))?(?: =+)?$`)
 	pytestCount   = regexp.MustCompile(`(\d+) (failed|passed|error|xfailed|xpassed)`)
 	pytestTimeout = regexp.MustCompile(`\+{3,} Timeout \+{3,}$`) // of the plugin pytest-timeout, which may then end the process
@@ -47,17 +52,27 @@ type pytestReader struct {
 	failures, passes int
 	lastResult       int64 // a line
 
-	current *Run   // whose progress or report is read; may be nil
-	stream  origin // of the current section of its report, or 0 within its traceback
-	isLive  bool   // a section of live logs is open
-	isOwn   bool   // its output and its progress share one stream, so a line after its result is from its teardown
+	hasRepeated bool // the output shows subtests or reruns
+
+	current *Run // whose progress is read; may be nil
+	isLive  bool // a section of live logs is open
+	isOwn   bool // its output and its progress share one stream, so a line after its result is from its teardown
 
 	byHeading map[string][]*Run // of the current session
 	reported  map[*Run]string   // the phase of its last report, which is "" for the call
+
+	report   *pytestReport   // that is being read; may be nil
+	headless []*pytestReport // that the summary has not named yet
+	attempts map[*Run][]*Run // the earlier ones, which have failed
+	parents  map[*Run]*Run   // of the failed subtests
 }
 
 func (p *pytestReader) line(at span, text string) {
 	part, totals := pytestPart.FindStringSubmatch(text), pytestTotals.FindStringSubmatch(text)
+	if part != nil || totals != nil {
+		p.endReport()
+	}
+
 	switch {
 	case part != nil && part[1] == "test session starts":
 		p.isPytest, p.isOver, p.lastResult = true, false, at.line
@@ -71,7 +86,7 @@ func (p *pytestReader) line(at span, text string) {
 	case p.part == "short test summary info":
 		p.summary(at, text)
 	case p.part == "FAILURES", p.part == "ERRORS", p.part == "PASSES":
-		p.report(at, text)
+		p.readReport(at, text)
 	}
 }
 
@@ -86,6 +101,7 @@ func (p *pytestReader) addTotals(counts string) {
 		}
 	}
 
+	p.hasRepeated = p.hasRepeated || strings.Contains(counts, " rerun") || strings.Contains(counts, " subtest")
 	p.isPytest, p.isOver = true, true
 	p.part, p.current, p.byHeading = "", nil, nil
 }
@@ -99,7 +115,7 @@ func (p *pytestReader) find(heading string, fits func(*Run) bool) *Run {
 		p.byHeading = map[string][]*Run{}
 	}
 	if p.reported == nil {
-		p.reported = map[*Run]string{}
+		p.reported, p.attempts, p.parents = map[*Run]string{}, map[*Run][]*Run{}, map[*Run]*Run{}
 	}
 
 	r := &Run{TestRun: model.TestRun{Runner: model.Pytest, Name: heading, Outcome: model.TestUnfinished}, ToCapture: capturePytest}
@@ -109,15 +125,15 @@ func (p *pytestReader) find(heading string, fits func(*Run) bool) *Run {
 
 // findByID returns the test with a node ID. One that only a heading has named gets its file here.
 func (p *pytestReader) findByID(file, name string, fits func(*Run) bool) *Run {
-	path, parameters, hasParameters := strings.Cut(name, "[")
-	heading := strings.ReplaceAll(path, "::", ".")
-	if hasParameters {
-		heading += "[" + parameters
-	}
-
-	r := p.find(heading, func(r *Run) bool { return r.Package == file || r.Package == "" && fits(r) })
+	r := p.find(headingOf(name), func(r *Run) bool { return r.Package == file || r.Package == "" && fits(r) })
 	r.Package, r.Name, r.Rerun = file, name, rerunPytest(file, name)
 	return r
+}
+
+// headingOf returns the heading of a test's report, from the name in its ID.
+func headingOf(name string) string {
+	path, _, _ := strings.Cut(name, "[")
+	return strings.ReplaceAll(path, "::", ".") + name[len(path):]
 }
 
 // progress reads a line that was printed while the tests ran.
@@ -136,6 +152,9 @@ func (p *pytestReader) progress(at span, text string) {
 	}
 
 	r := p.current
+	if r != nil && subtestResult.MatchString(text) {
+		r.IsRepeated = true
+	}
 	if m := pytestResult.FindStringSubmatch(text); m != nil && r != nil && (r.Aborted || m[2] == "") {
 		p.end(r, m[1], at.line)
 		text = m[2]
@@ -172,8 +191,8 @@ func (p *pytestReader) end(r *Run, result string, line int64) {
 		r.Outcome = model.TestPassed
 	case "FAILED", "ERROR":
 		r.Outcome = model.TestFailed
-	case "RERUN": // only the last attempt counts
-		r.spans = nil
+	case "RERUN":
+		p.attempts[r], r.spans = append(p.attempts[r], &Run{spans: r.spans, Turn: r.Turn}), nil
 	}
 }
 
@@ -187,83 +206,34 @@ func (p *pytestReader) timeOut(at span, text string) {
 	p.current = nil
 }
 
-// report reads a line of a test's traceback, or of what pytest has captured from it.
-func (p *pytestReader) report(at span, text string) {
-	outcome := model.TestFailed
-	if p.part == "PASSES" {
-		outcome = model.TestPassed
-	}
-
-	heading, section := pytestHeading.FindStringSubmatch(text), pytestSection.FindStringSubmatch(text)
-	switch r := p.current; {
-	case heading != nil && strings.HasPrefix(heading[2], "ERROR collecting "):
-		p.current = nil
-	case heading != nil:
-		p.beginReport(heading[2], outcome, heading[1])
-	case r == nil:
-	case section != nil:
-		p.stream = map[string]origin{"stdout": stdout, "stderr": stderr, "log": records}[section[2]]
-	case p.stream != 0:
-		at.origin = p.stream
-		r.add(at)
-	case outcome == model.TestFailed:
-		r.thrown.readPython(model.Quote{Line: at.line, Text: text})
-	}
-}
-
-// beginReport finds the test of a heading. Tests in different files may have the same one, and are then reported in the order of their
-// results. A test whose teardown fails is reported twice, each time with its output.
-func (p *pytestReader) beginReport(heading string, outcome model.TestOutcome, phase string) {
-	r := p.find(heading, func(r *Run) bool {
-		if before, isReported := p.reported[r]; isReported {
-			return before == "teardown" && phase == ""
-		}
-		return r.Outcome == outcome || r.Outcome == model.TestUnfinished
-	})
-	p.current, p.stream, p.reported[r] = r, 0, phase
-	r.spans = slices.DeleteFunc(r.spans, func(s span) bool { return s.origin != direct && s.origin != live })
-
-	if r.Outcome != model.TestFailed {
-		r.Outcome = outcome
-	}
-	if outcome == model.TestFailed {
-		r.thrown = &exception{}
-	}
-}
-
-// summary reads a line of the short summary, which has the IDs. It cuts a message at the width of the terminal.
-func (p *pytestReader) summary(at span, text string) {
-	m := pytestListed.FindStringSubmatch(text)
-	if m == nil {
-		return
-	}
-
-	outcome := model.TestFailed
-	if m[1] == "PASSED" {
-		outcome = model.TestPassed
-	}
-
-	r := p.findByID(m[2], m[3], func(r *Run) bool { return r.Outcome == outcome })
-	p.isPytest, r.Aborted = true, false
-	if outcome == model.TestPassed && r.Outcome == model.TestFailed { // its teardown has failed
-		return
-	}
-
-	r.Outcome = outcome
-	if m[4] != "" && (r.thrown == nil || r.thrown.text == "" || r.thrown.isFallback) {
-		r.thrown = &exception{text: m[4], shown: model.Quote{Line: at.line, Text: text}}
-	}
-}
-
 // findFile completes a test that no ID has named, as with -rP, from its traceback. That of a fixture begins in another file.
 func (p *pytestReader) findFile(r *Run) {
 	if r.Package != "" || r.thrown == nil || r.thrown.file == "" || p.reported[r] != "" {
 		return
 	}
 
-	path, _, _ := strings.Cut(r.Name, "[")
-	r.Package, r.Name = r.thrown.file, strings.ReplaceAll(path, ".", "::")+r.Name[len(path):]
-	r.Rerun = rerunPytest(r.Package, r.Name)
+	name := headingSubtest.ReplaceAllString(r.Name, "$1")
+	path, _, _ := strings.Cut(name, "[")
+	id := strings.ReplaceAll(path, ".", "::") + name[len(path):]
+	r.Package, r.Name, r.Rerun = r.thrown.file, id+r.Name[len(name):], rerunPytest(r.thrown.file, id)
+}
+
+// addAttempts puts the earlier attempts at each test before it. One without output has nothing to add to the test's own result.
+func (p *pytestReader) addAttempts(tests []*Run) (runs []*Run) {
+	for _, r := range tests {
+		before := len(runs)
+		for _, attempt := range p.attempts[r] {
+			attempt.TestRun, attempt.ToCapture = r.TestRun, r.ToCapture
+			attempt.Outcome = model.TestFailed
+			if len(attempt.spans) > 0 {
+				runs = append(runs, attempt)
+			}
+		}
+
+		r.IsRepeated = r.IsRepeated || p.hasRepeated && len(runs) == before && len(r.spans) == 0
+		runs = append(runs, r)
+	}
+	return runs
 }
 
 func (p *pytestReader) finish() []*Run {
@@ -271,12 +241,17 @@ func (p *pytestReader) finish() []*Run {
 		return nil
 	}
 
+	p.endReport()
+	p.shareWithSubtests()
+
 	// A test that was skipped, or expected to fail, is neither a pass nor a failure.
 	runs := slices.DeleteFunc(p.runs, func(r *Run) bool { return r.Outcome == model.TestUnfinished && !r.Aborted })
 	runs = slices.DeleteFunc(runs, func(r *Run) bool { return r.Name == "" && p.isOver })
 	for _, r := range runs {
 		p.findFile(r)
 	}
+	runs = append(p.addAttempts(runs), p.listUnnamed()...)
+
 	if p.failures > 0 && len(Failed(runs)) == 0 { // the options hide their names
 		failed := model.TestRun{Runner: model.Pytest, Outcome: model.TestFailed}
 		runs = append(runs, &Run{TestRun: failed, ToCapture: capturePytest})
@@ -294,7 +269,7 @@ func (p *pytestReader) finish() []*Run {
 
 // trimPytestProgress returns a line without the ID, result or marks that pytest has printed before it.
 func trimPytestProgress(text string) string {
-	text = text[len(pytestID.FindString(text)):]
+	text = trimSubtestResult(text[len(pytestID.FindString(text)):])
 	if m := pytestResult.FindStringSubmatch(text); m != nil && m[1] != "ERROR" { // that is also a level
 		return m[2]
 	}

@@ -50,6 +50,7 @@ func (s *suiteReader) finish() []*Run {
 func shareLoose(runs []*Run, loose *Run, isAlone, isOver bool) []*Run {
 	if isAlone && len(runs) == 1 {
 		runs[0].take(runs[0].Shared, loose)
+		runs[0].IsRepeated = runs[0].IsRepeated || runs[0].Shared != nil && runs[0].Shared.IsRepeated
 		runs[0].Shared = nil
 		return runs
 	}
@@ -96,6 +97,9 @@ func (r *Run) Streams() []*Run {
 	}
 	return streams
 }
+
+// IsQuoted reports whether one of the Streams is from the text of a failure, and so may be only a part of the log.
+func (r *Run) IsQuoted() bool { return r.spans[0].origin == quoted }
 
 // Join returns a run with the lines of some of the Streams of r.
 func (r *Run) Join(streams []*Run) *Run {

@@ -78,7 +78,73 @@ one
 	{"pytest hides the names", session + "=== 2 failed in 0.27s ===\n", "failed"},
 	{"pytest-timeout ends the process", session + "a.py::test_a one\n+++ Timeout +++\n",
 		"a.py test_a failed 2:one = pytest-timeout ended the test $ pytest a.py::test_a"},
+	{"pytest-rerunfailures", session + `=== FAILURES ===
+___ test_b ___
+E   assert 0
+--- Captured stdout call ---
+one
+--- Captured log call ---
+two
+--- Captured stdout teardown ---
+three
+--- Captured stdout call ---
+four
+--- Captured stdout teardown ---
+three
+--- Captured stdout teardown ---
+five
+=== 1 failed, 1 rerun in 0.27s ===
+`, "test_b failed 6:one 8:two 10:three|test_b failed 12:four 16:five = assert 0"},
+	{"pytest-rerunfailures with -sv", session + "a.py::test_b one\nRERUN\na.py::test_b two\nPASSED\n=== 1 passed, 1 rerun in 0.27s ===\n",
+		"a.py test_b failed 2:one $ pytest a.py::test_b|a.py test_b passed 4:two"},
+	{"subtests of pytest", session + `=== FAILURES ===
+___ test_b [round] (i=1) ___
+E   assert 0
+--- Captured stdout call ---
+one
+___ test_b ___
+contains 1 failed subtest
+--- Captured stdout call ---
+u{two}
+=== short test summary info ===
+SUBFAILED[round] (i=1) a.py::test_b - assert 0
+FAILED a.py::test_b - contains 1 failed subtest
+=== 2 failed, 2 subtests passed in 0.27s ===
+`, "a.py test_b [round] (i=1) failed 6:one = assert 0 $ pytest a.py::test_b + 10:{two}"},
+	{"pytest --tb=line", session + `=== FAILURES ===
+[XPASS(strict)]
+E   assert 1
+--- Captured stdout call ---
+node.py:3: one
+/src/test_a.py:5: assert 1
+E   assert 2
+--- Captured stdout call ---
+two
+/src/test_a.py:7: assert 2
+=== short test summary info ===
+FAILED a.py::test_x - [XPASS(strict)]
+FAILED a.py::test_b[a [b] - c] - asse...
+FAILED a.py::test_c[2-3]@slow
+=== 3 failed in 0.27s ===
+`, "a.py test_x failed = [XPASS(strict)] $ pytest a.py::test_x|" +
+		"a.py test_b[a [b] - c] failed 6:node.py:3: one = test_a.py:5: assert 1 $ pytest 'a.py::test_b[a [b] - c]'|" +
+		"a.py test_c[2-3] failed 10:two = test_a.py:7: assert 2 $ pytest a.py::test_c"},
+	{"a worker of pytest-xdist crashes", session + "=== FAILURES ===\n___ a.py ___\nworker 'gw0' crashed while running 'a.py::test_b'\n" +
+		"=== short test summary info ===\nFAILED a.py::test_b\n=== 1 failed in 0.27s ===\n",
+		"a.py test_b failed = worker 'gw0' crashed while running 'a.py::test_b' $ pytest a.py::test_b"},
 
+	{"Maven with display names", "[INFO] Running kv.BTest\none\n[INFO] Running a timer\n[INFO] Tests run: 1, Failures: 0, Errors: 0, " +
+		"Skipped: 0, Time elapsed: 1 s -- in a timer\n[INFO] Tests run: 0, Failures: 0, Errors: 0, Skipped: 0, " +
+		"Time elapsed: 1 s -- in kv.BTest\n[INFO] Running The store\ntwo\n[ERROR] Tests run: 1, Failures: 1, Errors: 0, Skipped: 0, " +
+		"Time elapsed: 3.1 s <<< FAILURE! -- in The store\n" + mavenFail,
+		"kv BTest passed 2:one|" + mavenPut + " 7:two = ATest.java:9: no leader $ mvn test '-Dtest=kv.ATest*#put'"},
+	{"Surefire 3.7 with a nested class", mavenClass + strings.Replace(mavenFail, "at kv.ATest.", "at kv.ATest$In.", 1) +
+		"[ERROR] Tests run: 1, Failures: 1, Errors: 0, Skipped: 0, Time elapsed: 3.1 s <<< FAILURE! -- in kv.ATest\n",
+		mavenPut + " = ATest.java:9: no leader $ mvn test '-Dtest=kv.ATest*#put'"},
+	{"Maven with a failed set-up of TestNG", mavenClass + "[ERROR] kv.ATest.start -- Time elapsed: 3.1 s <<< FAILURE!\n" +
+		"java.lang.AssertionError: no\n\tat org.testng.ConfigInvoker.invokeConfigurationMethod(ConfigInvoker.java:1)\n\n" +
+		"[ERROR] Tests run: 1, Failures: 1, Errors: 0, Skipped: 0, Time elapsed: 3.1 s <<< FAILURE! -- in kv.ATest\n",
+		"kv ATest.start failed = no $ mvn test -Dtest=kv.ATest"},
 	{"Maven with one test", mavenClass + "one\n[INFO] two\n[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 1, " +
 		"Time elapsed: 3.1 s <<< FAILURE! -- in kv.ATest\n" + mavenFail + "[ERROR]   ATest.put:9 no leader\n",
 		mavenPut + " 2:one 3:[INFO] two" + mavenWhy},
@@ -116,7 +182,21 @@ ATest > In > put(int) > [1] 3 FAILED
 ATest > has a title FAILED
 BUILD FAILED in 2s
 `, "ATest.get passed 5:one + 3:zero|ATest.In > put(int) > [1] 3 failed 8:two 10:three = ATest.java:9: AssertionError " +
-		"$ gradle :core:test --info --tests 'ATest$In.put' + 3:zero|ATest.has a title failed + 3:zero"},
+		"$ gradle :core:test --info --tests 'ATest*.put' + 3:zero|" +
+		"ATest.has a title failed $ gradle :core:test --info --tests ATest + 3:zero"},
+	{"Gradle with display names and a failed set-up", `> Task :test
+Election > put() FAILED
+Election > leads FAILED
+Store > put[0] FAILED
+    java.lang.AssertionError: no
+        at kv.Store.put(Store.java:4)
+ATest > initializationError FAILED
+BUILD FAILED in 2s
+`, "Election.put failed $ gradle test --info --tests '*.put'|Election.leads failed|" +
+		"Store.put[0] failed = Store.java:4: no $ gradle test --info --tests 'Store.put*'|" +
+		"ATest.initializationError failed $ gradle test --info --tests ATest"},
+	{"Gradle retries a test", "ATest > put() STANDARD_OUT\n    one\nATest > put() FAILED\nATest > put() STANDARD_OUT\n    two\n" +
+		"BUILD SUCCESSFUL in 2s\n", "ATest.put failed 2:one $ gradle test --info --tests ATest.put|ATest.put passed 5:two"},
 	{"a log that only resembles them", "Running Server\nstate a > b FAILED\n    one\n=== FAILURES ===\n", ""},
 }
 
@@ -127,7 +207,38 @@ var junitReports = []struct{ name, output, want string }{
 <testcase name="put" classname="kv.ATest"><failure><![CDATA[java.lang.AssertionError: no leader
 	at kv.ATest.put(ATest.java:9)]]></failure><system-out><![CDATA[&amp#27;[31mone<
 ]]></system-out><rerunFailure><system-out>again</system-out></rerunFailure>
-<system-err>two &lt; ` + "\x00\x1b[0m" + `3</system-err></testcase></testsuite>`, mavenPut + " 5:one< 7:two <  3" + mavenWhy},
+<system-err>two &lt; ` + "\x00\x1b[0m" + `3</system-err></testcase></testsuite>`, mavenPut + " 5:one< 7:two <  3" + mavenWhy +
+		"|" + mavenPut + " 6:again $ mvn test '-Dtest=kv.ATest#put'"},
+	{"a flaky test in a nested class", `<testsuite name="kv.ATest" xsi:noNamespaceSchemaLocation="surefire-test-report.xsd">
+<testcase name="put" classname="Restart"><flakyFailure message="late"><stackTrace>java.lang.AssertionError: no</stackTrace>
+<system-out>one</system-out></flakyFailure><flakyError/><system-out>two</system-out></testcase></testsuite>`,
+		mavenPut + " 3:one = no $ mvn test '-Dtest=kv.ATest*#put'|kv ATest.put passed 3:two"},
+	{"pytest-rerunfailures", `<testsuite name="pytest"><testcase classname="Kv.test_a.base" name="test_b"><system-err>one</system-err>
+</testcase><testcase classname="Kv.test_a.base" name="test_b"><system-err>one
+two</system-err></testcase></testsuite>`,
+		"Kv/test_a.py base::test_b failed 1:one $ pytest Kv/test_a.py::base::test_b|Kv/test_a.py base::test_b passed 3:two"},
+	{"gotestsum", `<testsuite name="example.com/kv"><testcase classname="example.com/kv" name="TestA/b"><failure message="Failed">
+=== PAUSE TestA/b
+another's
+    a_test.go:3: want 2
+</failure></testcase><testcase name="TestA"><failure message="Failed">--- FAIL: TestA (0.00s)</failure></testcase>
+<testcase name="TestMain"><failure message="Failed">one</failure></testcase></testsuite>`,
+		"example.com/kv TestA/b failed 4:a_test.go:3: want 2 = a_test.go:3: want 2 $ go test -run '^TestA$/^b$' example.com/kv|" +
+			"TestMain failed 6:one $ go test example.com/kv"},
+	{"a log in the text of a failure, and a suite that fails", `<testsuite name="kv"><testcase name="put"><error>no leader
+10:00:01 one
+10:00:02 two
+    at put (kv.js:1:2)
+10:00:03 three</error></testcase><error message="no port"/></testsuite>`,
+		"put failed 2:10:00:01 one 3:10:00:02 two 5:10:00:03 three = no leader|kv failed = no port"},
+	{"Vitest", `<testsuites name="vitest tests"><testsuite><testcase classname="a.ts" name="kv &gt; put"><failure/></testcase>
+<testcase classname="a.ts" name="kv"><failure/></testcase><testcase classname="b.ts" name="b.ts"><failure/></testcase>
+<testcase classname="vitest unhandled errors" name="Error"><failure/></testcase></testsuite></testsuites>`,
+		`kv > put failed $ npx vitest run a.ts -t '^kv\W+put$'|kv failed $ npx vitest run a.ts -t '^kv'|b.ts failed $ npx vitest run b.ts|` +
+			"Error failed"},
+	{"node with a parent test", `<testsuites><testsuite name="kv"><testcase name="put" classname="kv" file="a.js" failure="no"><failure/>
+</testcase></testsuite><!-- one --><!-- tests 2 --></testsuites>`,
+		"put failed 2:one $ node --test --test-name-pattern '^kv$' --test-name-pattern '^put$' a.js"},
 	{"pytest", `<testsuites><testsuite name="pytest"><testcase classname="tests.test_a.TestA" name="test_b">
 <failure message="x">E   assert 0</failure><system-out>--- Captured Log ---
 one
@@ -145,7 +256,7 @@ two
 	{"node", `<testsuites><testcase name="put" classname="test"><failure message="1 == 2">Error</failure></testcase>
 <!-- a&#45;&#45;b --></testsuites>`, "put failed 2:a--b = 1 == 2 $ node --test --test-name-pattern '^put$'"},
 	{"CTest", `<testsuite><testcase name="a.b" classname="a.b" status="fail"><failure message=""/><system-out>one</system-out></testcase>
-</testsuite>`, `a.b failed 1:one $ ctest --output-on-failure -R '^a\.b$'`},
+</testsuite>`, `a.b failed 1:one $ ctest --output-on-failure --no-tests=error -R '^a\.b$'`},
 }
 
 // describeLines returns the numbered lines of a run that are not empty.

@@ -3,6 +3,7 @@ package gotest
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -17,9 +18,9 @@ import (
 var (
 	mavenLevel     = regexp.MustCompile(`^\[(?:INFO|WARNING|ERROR)\] ?`)
 	mavenPlugin    = regexp.MustCompile(`^--- (?:maven-)?(surefire|failsafe)(?:-plugin)?:\S+ \(.*\) @ (\S+) ---$`)
-	surefireBegins = regexp.MustCompile(`^Running ((?:\w+\.)*[A-Z][\w$]*)$`)
+	surefireClass  = regexp.MustCompile(`^(?:\w+\.)*[A-Z][\w$]*$`)
 	surefireCounts = regexp.MustCompile(`^Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)` +
-		`(, Time elapsed: .*?(?:- in (.+))?)?(?:, Flakes: \d+)?$`)
+		`(, Time elapsed: .*?(?:- in (.+))?)?(, Flakes: \d+)?$`)
 	surefireFailed = regexp.MustCompile(`^(\S.*?)(?: --| ) Time elapsed: [\d.,]+ s(?:ec)? +<<< (?:FAILURE|ERROR)!$`)
 	surefireOld    = regexp.MustCompile(`^(.+)\(((?:\w+\.)+[A-Z][\w$]*)\)$`)
 	surefireFull   = regexp.MustCompile(`^((?:[a-z_]\w*\.)*[A-Z][\w$]*)(?:\.(.+))?$`)
@@ -30,11 +31,13 @@ type surefireReader struct {
 	runs  []*Run
 	loose Run // the lines outside of classes; with -q, all
 
-	open   int    // classes that have begun and not ended: they nest, or run in parallel
-	class  string // that began or ended last
-	block  *Run   // the lines since the first of those began; nil before that
-	tests  int    // that ran in the block
-	failed []*Run // among them
+	open   []string // classes that have begun and not ended, by their names or display names: they nest, or run in parallel
+	class  string   // that began or ended last
+	block  *Run     // the lines since the first of those began; nil before that
+	tests  int      // that ran in the block
+	failed []*Run   // among them
+
+	failures []surefireFailure // of all blocks
 
 	thrown *exception // whose stack trace is read; may be nil
 
@@ -43,15 +46,24 @@ type surefireReader struct {
 	isReactor  bool // the build has several modules
 	module     string
 	isFailsafe bool
-	hasBanner  bool
+	hasBanner  bool // and no totals since
+	hasRetried bool
+}
+
+// A surefireFailure gets its command at the end, since that depends on the stack trace.
+type surefireFailure struct {
+	*Run
+	test       javaTest
+	module     string
+	isFailsafe bool
 }
 
 func (s *surefireReader) line(at span, line string) {
 	level := mavenLevel.FindString(line)
 	text := line[len(level):]
 
-	if m := surefireBegins.FindStringSubmatch(text); m != nil && (s.hasBanner || level != "" && strings.Contains(m[1], ".")) {
-		s.begin(m[1])
+	if class, ok := strings.CutPrefix(text, "Running "); ok && s.isBeginning(class, level) {
+		s.begin(class)
 	} else if m := surefireCounts.FindStringSubmatch(text); m != nil {
 		s.count(m)
 	} else if m := match(surefireFailed, "<<< ", []byte(text)); m != nil {
@@ -61,9 +73,18 @@ func (s *surefireReader) line(at span, line string) {
 		s.print(at, text, level != "")
 	}
 
-	if s.open > 0 && strings.HasPrefix(text, "BUILD FAILURE") {
+	if len(s.open) > 0 && strings.HasPrefix(text, "BUILD FAILURE") {
 		s.crash()
 	}
+}
+
+// isBeginning reports whether "Running" and a name begin a class. Since Surefire 3.5.4, that may be its display name.
+func (s *surefireReader) isBeginning(name, level string) bool {
+	if surefireClass.MatchString(name) {
+		return s.hasBanner || level != "" && strings.Contains(name, ".")
+	}
+	isTesting := s.hasBanner || s.block != nil
+	return isTesting && level == "[INFO] "
 }
 
 // print reads any other line. One with a level may be Maven's, or a node's.
@@ -73,11 +94,12 @@ func (s *surefireReader) print(at span, text string, hasLevel bool) {
 	}
 	s.isReactor = s.isReactor || text == "Reactor Build Order:"
 	s.hasBanner = s.hasBanner || text == " T E S T S"
+	s.hasRetried = s.hasRetried || hasLevel && strings.HasPrefix(text, "  Run 2: ")
 
 	// The results repeat the messages of the tests, and the build's own errors follow them.
 	hasResults := s.isOver || len(s.failed) > 0
 	switch {
-	case s.open > 0:
+	case len(s.open) > 0:
 		s.block.add(at)
 	case !hasLevel || !hasResults:
 		s.loose.add(at)
@@ -85,12 +107,12 @@ func (s *surefireReader) print(at span, text string, hasLevel bool) {
 }
 
 func (s *surefireReader) begin(class string) {
-	if s.open == 0 {
+	if len(s.open) == 0 {
 		s.flush()
 		s.block = &Run{TestRun: nameJavaTest(model.Maven, class, ""), ToCapture: s.toCapture()}
 	}
 	s.class, s.thrown, s.isOver = class, nil, false
-	s.open++
+	s.open = append(s.open, class)
 }
 
 func (s *surefireReader) toCapture() string {
@@ -111,44 +133,63 @@ func (s *surefireReader) count(m []string) {
 	s.thrown = nil
 
 	if isOfClass := m[5] != ""; isOfClass {
-		s.class, s.tests, s.open = cmp.Or(m[6], s.class), s.tests+tests-skipped, max(s.open-1, 0)
+		s.end(m[6])
+		s.tests += tests - skipped
 		return
 	}
 
-	if s.open > 0 {
+	// A node may also log "Running". If a class has ended since, the JVM has not exited there.
+	if slices.Contains(s.open, s.class) || slices.ContainsFunc(s.open, javaClass.MatchString) {
 		s.crash()
 	}
+	s.open = nil
 	s.flush()
-	s.total, s.isOver = s.total+tests-skipped, true
+	s.total, s.isOver, s.hasBanner = s.total+tests-skipped, true, false
+	s.hasRetried = s.hasRetried || m[7] != ""
+}
+
+// end ends a class. Old versions of Surefire do not name it.
+func (s *surefireReader) end(class string) {
+	s.class = cmp.Or(class, s.class)
+	switch i := slices.Index(s.open, class); {
+	case i >= 0:
+		s.open = slices.Delete(s.open, i, i+1)
+	case len(s.open) > 0:
+		s.open = s.open[:len(s.open)-1]
+	case s.block != nil: // its beginning is not shown, so those lines are another's
+		s.flush()
+	}
 }
 
 func (s *surefireReader) fail(name string) {
 	class, method := s.class, name
 	if m := surefireOld.FindStringSubmatch(name); m != nil {
 		class, method = m[2], m[1]
-	} else if m := surefireFull.FindStringSubmatch(name); m != nil && (m[2] != "" || m[1] == s.class) {
+	} else if m := surefireFull.FindStringSubmatch(name); m != nil && (m[2] != "" || m[1] == s.class || javaClass.MatchString(m[1])) {
 		class, method = m[1], m[2]
 	}
 
 	s.thrown = &exception{class: class}
 	r := &Run{TestRun: nameJavaTest(model.Maven, class, method), thrown: s.thrown, ToCapture: s.toCapture()}
-	r.Outcome, r.Rerun = model.TestFailed, s.rerun(class, method)
-	s.failed = append(s.failed, r)
+
+	s.addFailure(r, javaTest{class: class, method: method, mayBeNested: s.class != class, thrown: s.thrown})
 }
 
-func (s *surefireReader) rerun(class, method string) string {
-	module := ""
+func (s *surefireReader) addFailure(r *Run, test javaTest) {
+	f := surefireFailure{Run: r, test: test, isFailsafe: s.isFailsafe}
 	if s.isReactor {
-		module = s.module
+		f.module = s.module
 	}
-	return rerunMaven(class, method, module, s.isFailsafe)
+
+	r.Outcome = model.TestFailed
+	s.failed, s.failures = append(s.failed, r), append(s.failures, f)
 }
 
 // crash fails the class during which the forked JVM has exited.
 func (s *surefireReader) crash() {
 	r := &Run{TestRun: nameJavaTest(model.Maven, s.class, ""), Aborted: true, ToCapture: s.toCapture()}
-	r.Outcome, r.Rerun = model.TestFailed, s.rerun(s.class, "")
-	s.failed, s.open, s.tests, s.isOver = append(s.failed, r), 0, 0, true
+	s.addFailure(r, javaTest{class: s.class, thrown: &exception{}})
+	s.open, s.tests, s.isOver = nil, 0, true
 	s.flush()
 }
 
@@ -157,7 +198,7 @@ func (s *surefireReader) flush() {
 	block, failed := s.block, s.failed
 	switch {
 	case block == nil:
-	case s.open > 0:
+	case len(s.open) > 0:
 		block.Outcome = model.TestUnfinished
 		failed = append(failed, &Run{TestRun: block.TestRun, Aborted: true, Mixed: true})
 	case len(failed) == 0:
@@ -180,6 +221,12 @@ func (s *surefireReader) finish() []*Run {
 	s.flush()
 	if len(s.runs) == 0 && s.total == 0 {
 		return nil
+	}
+
+	for _, f := range s.failures {
+		// Since Surefire 3.5.4, the tests of a class and of those within it are all named after the outer one. 3.7 has no other sign of them.
+		f.test.mayBeNested = f.test.mayBeNested || f.test.selectMethod() != "" && f.test.isDeclaredElsewhere()
+		f.Rerun, f.IsRepeated = rerunMaven(f.test, f.module, f.isFailsafe), s.hasRetried
 	}
 
 	s.loose.Runner, s.loose.ToCapture = model.Maven, s.toCapture()
