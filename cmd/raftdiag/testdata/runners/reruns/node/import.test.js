@@ -1,0 +1,1 @@
+require("./play.cjs")("case_import");
