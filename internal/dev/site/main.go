@@ -19,7 +19,7 @@ func main() {
 	address := flag.String("url", "", "where the site will be published; with it, sitemap.xml is written")
 	flag.Parse()
 	if flag.NArg() != 2 {
-		fmt.Fprintln(os.Stderr, "usage: site [-url URL] WASM_FILE FOLDER")
+		fmt.Fprintln(os.Stderr, "usage: site [-url URL] COMPRESSED_WASM_FILE FOLDER")
 		os.Exit(2)
 	}
 	if err := run(*address, flag.Arg(0), flag.Arg(1)); err != nil {
@@ -66,10 +66,7 @@ func build(address string, program []byte, write func(name string, content []byt
 		return err
 	}
 
-	packed, err := pack(program)
-	if err != nil {
-		return err
-	}
+	packed := nameProgram(program)
 	if err := write(packed.Name, packed.Content); err != nil {
 		return err
 	}

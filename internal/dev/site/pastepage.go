@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/klauspost/compress/zstd"
 
 	"github.com/raftdiag/raftdiag/internal/dev/site/paste"
 	"github.com/raftdiag/raftdiag/picture"
@@ -17,23 +16,16 @@ const (
 	referencePolicy = denyAll + "; script-src 'self'; style-src 'self'"
 )
 
-// A packedProgram is the WebAssembly file, compressed with zstd. Many hosts do not compress
-// WebAssembly, and gzip would leave a fifth more.
+// A packedProgram is the WebAssembly file, which picture/web/site/build.mjs has compressed.
 type packedProgram struct {
 	Name    string
 	Content []byte
 }
 
-// pack names the program by its hash, so that a cached one never runs with a newer page.
-func pack(program []byte) (packedProgram, error) {
-	const window = 32 << 20 // the most that the decoder of the page allows
-	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithEncoderConcurrency(1),
-		zstd.WithWindowSize(window))
-	if err != nil {
-		return packedProgram{}, err
-	}
-	sum := sha256.Sum256(program)
-	return packedProgram{fmt.Sprintf("raftdiag-%x.bin", sum[:6]), encoder.EncodeAll(program, nil)}, nil
+// nameProgram names the program by its hash, so that a cached one never runs with a newer page.
+func nameProgram(compressed []byte) packedProgram {
+	sum := sha256.Sum256(compressed)
+	return packedProgram{fmt.Sprintf("raftdiag-%x.bin", sum[:6]), compressed}
 }
 
 // makePastePage returns the paste page with its two content security policies. The first lets it

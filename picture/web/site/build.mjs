@@ -1,7 +1,8 @@
 // Builds the site into a folder: node site/build.mjs FOLDER. SITE_URL is where it will be published.
+import { compress, init as loadZstd } from "@bokuweb/zstd-wasm";
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { examples } from "./examples.mjs";
@@ -25,6 +26,10 @@ const coldPackages = [
 ];
 const withoutInlining = coldPackages.map(pattern => `-gcflags=${pattern}=-l`);
 go(["build", "-trimpath", "-ldflags=-s -w", ...withoutInlining, "-o", wasm, "./internal/dev/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
+
+// Many hosts do not compress WebAssembly. zstd's own encoder leaves a tenth less than Go's.
+await loadZstd();
+writeFileSync(wasm, compress(readFileSync(wasm), 16));
 go(["run", "./internal/dev/site", "-url", process.env.SITE_URL ?? "", wasm, out]);
 rmSync(wasm);
 
