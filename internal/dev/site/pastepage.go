@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-
 	"github.com/raftdiag/raftdiag/internal/dev/site/paste"
 	"github.com/raftdiag/raftdiag/picture"
 )
