@@ -89,6 +89,9 @@ const RecoveryFile = "recovery file"
 // NoState is the What of a LogRecovered that finds no stored Raft state.
 const NoState = "no state"
 
+// Tally is the What of a NoiseLine in which a candidate counts its votes.
+const Tally = "tally"
+
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 

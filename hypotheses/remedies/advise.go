@@ -110,6 +110,9 @@ func (a Advisor) addRemedies(g *model.Group, e *model.Episode) {
 		if s.isGuessed || isDamageUnproven(g, e, cause) {
 			list = slices.DeleteFunc(list, func(r model.Remedy) bool { return r.Destroys != "" })
 		}
+		if !mayChangeData(e, cause, nodes) {
+			list = slices.DeleteFunc(list, changesData)
+		}
 
 		for _, r := range list {
 			if !slices.ContainsFunc(e.Remedies, func(o model.Remedy) bool { return o.Title == r.Title }) {

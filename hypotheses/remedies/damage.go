@@ -60,3 +60,22 @@ func joinQuotes(quotes []model.Quote) string {
 	}
 	return strings.Join(texts, "\n")
 }
+
+// mayChangeData reports whether one of an episode's causes justifies a procedure that changes the data of its nodes.
+func mayChangeData(e *model.Episode, cause string, nodes []string) bool {
+	i := slices.IndexFunc(e.Causes, func(c model.Cause) bool { return c.Name == cause })
+	if i <= 0 {
+		return true
+	}
+
+	// Absent nodes may be lost, unless the first cause accounts for them and leaves their data as it was.
+	if first := &e.Causes[0]; causes.Has(cause, causes.NodeIsDown|causes.LacksQuorum) {
+		return !causes.Has(first.Name, causes.IsOutsideData) || first.Suggested || !containsAll(first.Nodes, nodes)
+	}
+	return e.Causes[i].Proven
+}
+
+// changesData reports whether a procedure destroys something or moves files.
+func changesData(r model.Remedy) bool {
+	return r.Destroys != "" || slices.ContainsFunc(r.Steps, func(s model.RemedyStep) bool { return movesFiles.MatchString(s.Run) })
+}

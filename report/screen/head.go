@@ -159,5 +159,10 @@ func (b *builder) describeLeader() string {
 	if !isCurrent || since.IsZero() {
 		return ""
 	}
+
+	// The first line that shows a leader is not its election, unless it has the term.
+	if len(terms) == 1 && last.Term == 0 {
+		return phrase.Subject([]string{*last.Leader}) + " is the leader."
+	}
 	return fmt.Sprintf("%s has been the leader since %s.", phrase.Subject([]string{*last.Leader}), b.Clock(since))
 }

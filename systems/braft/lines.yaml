@@ -275,6 +275,7 @@ dialects:
         unverified: true
       - text: 'Truncating storage to last_index_kept={index:int}'
         sign: log_conflict
+        what: truncated after
         unverified: true
       - text: 'Found corrupted {:name} at offset={}'
         sign: storage_broken

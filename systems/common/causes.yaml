@@ -655,6 +655,7 @@
   under: [no-delivery]
   title: TLS handshakes between the nodes fail
   doc: The transport reports TLS or certificate errors.
+  traits: [is-outside-data]
   says: TLS handshakes of {node} [fail|failed].
   says_of_member: TLS handshakes between {node} and the other members fail.
   remedy: Check the validity dates, CA and host names of both certificates.
@@ -966,7 +967,7 @@
 
 - name: hardstate-unpersisted
   under: [no-commit-advance]
-  title: the {HardState} is never persisted
+  title: the {HardState} is not persisted
   doc: Ready contains a HardState with the commit index, and the commit index later goes back.
   says: The commit index [is|was] not persisted.
   remedy: Save HardState before {Advance}, with every Ready that has one.
@@ -1074,7 +1075,7 @@
 - name: disk-full
   title: storage is full
   doc: Writes fail for lack of space.
-  traits: [prevents-start, stops-node]
+  traits: [prevents-start, stops-node, is-outside-data]
   says: The disk of {node} [is|was] full.
   remedy: Free disk space, then restart the node if it has stopped logging.
 
@@ -1168,7 +1169,7 @@
 - name: dns-failure
   title: the name of a peer does not resolve
   doc: The DNS lookup of a member's host name fails.
-  traits: [looks-like-down]
+  traits: [looks-like-down, is-outside-data]
   says: The name of {node} [does|did] not resolve.
   remedy: Resolve the name from the node that reports the error. On Kubernetes, the headless service must publish pods that are not ready.
   remedies_of: no-address
@@ -1185,7 +1186,7 @@
 - name: port-in-use
   title: another process listens on the node's port
   doc: The node exits at startup with "address already in use".
-  traits: [prevents-start, stops-node]
+  traits: [prevents-start, stops-node, is-outside-data]
   says: A port of {node} [is|was] in use.
   remedy: Find the process with ss -ltnp and stop it. The node's data is not the problem.
 
@@ -1202,13 +1203,14 @@
 - name: stop-loop
   title: a node is stopped soon after each start
   doc: Each run ends with a clean shutdown within minutes. The log of the supervisor, such as the kubelet, may say why.
-  traits: [ends-process]
+  traits: [ends-process, is-outside-data]
   says: "{Node} [{is|are}|{was|were}] stopped soon after each start."
   remedy: Find what sends the signal, in the logs of the kubelet, the container runtime or the service manager. The data is not the problem.
 
 - name: sealed
   title: a node is running but sealed
   doc: The node, or its response to a peer, reports that it is sealed. A sealed node neither votes nor serves requests.
+  traits: [is-outside-data]
   says: "{Node} [{is|are}|{was|were}] sealed."
   remedy: Unseal it, or restore its access to the unseal key.
 
@@ -1276,7 +1278,7 @@
 - name: version-mismatch
   title: versions are incompatible
   doc: A node's version is incompatible with its data or with a peer's version.
-  traits: [prevents-start]
+  traits: [prevents-start, is-outside-data]
   says: The versions [are|were] incompatible.
   remedy: Start the previous version, and upgrade one minor version at a time. Do not delete the data.
   remedies_of: undecodable
@@ -1304,6 +1306,7 @@
 - name: out-of-memory
   title: a node ran out of memory
   doc: The kernel or the runtime killed the process, or an allocation failed.
+  traits: [is-outside-data]
   says: "{Node} ran out of memory."
   remedy: Raise the memory limit and start the node with its data. Then look at the size of the data and of the requests.
   remedies_of: node-restart
@@ -1311,14 +1314,14 @@
 - name: bad-config
   title: a node's configuration is invalid
   doc: The node exits at startup with an error about a setting.
-  traits: [prevents-start, stops-node]
+  traits: [prevents-start, stops-node, is-outside-data]
   says: "{Node} rejected {its|their} configuration."
   remedy: Correct that setting. The node's data is not the problem.
 
 - name: start-failed
   title: a node fails to start
   doc: The node exits at startup with an error that matches no other cause.
-  traits: [stops-node]
+  traits: [stops-node, is-outside-data]
   says: "{Node} failed to start."
   remedy: Fix the error in its last log lines, and leave the data directory unchanged.
 

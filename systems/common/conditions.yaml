@@ -53,6 +53,15 @@ applied-ahead:
     says: >-
       Leave the data of {node} unchanged. Check that the commit index is saved before entries are applied, and which applied index
       is passed to Raft at startup.
+commit-below-snapshot:
+  like: log-corrupt
+  rank: 91
+  cause: hardstate-unpersisted
+  says: The commit index that {node} has saved is below the index of its snapshot. Its HardState is older than that snapshot.
+  step:
+    says: >-
+      Back up the data directory of {node}. Then check that the HardState is saved whenever a snapshot is, and that both come from
+      the same backup or volume.
 started-empty:
   like: log-corrupt
   rank: 92
@@ -299,7 +308,7 @@ error-state:
   cause: node-error-state
   says: "{Node} is running, but its Raft node is in an error state and rejects all requests until it is restarted."
   step:
-    says: Find the first error before this line in the log of {node}, and fix its cause before you restart the node.
+    says: Fix the cause of the first error in the log of {node}, and then restart the node.
   unknown: ""
 cannot-join:
   layer: identity
@@ -447,7 +456,7 @@ other-cluster:
   until: [peer-removed]
   cause: cluster-id-mismatch
   certainty: proven
-  says: "{Node} and {peer} belong to different clusters. One of them was bootstrapped again, with empty or restored data."
+  says: "{Node} and {peer} belong to different clusters. One of them was bootstrapped again, or dials another cluster's address."
   step:
     says: Compare the cluster IDs of all members. Keep the majority's data.
   unknown: Which side has the wrong cluster ID.
@@ -574,6 +583,14 @@ stopped:
   says: "{Node} {was|were} shut down cleanly by a signal or a command."
   step:
     says: "Find what stopped {node}: a liveness probe, the service manager or an operator."
+unit-stopped:  # systemd does not say whether the process was asked to exit
+  like: stopped
+  says: "{Node} {has|have} exited without an error."
+  step:
+    says: Read the last log lines of {node} for the reason, and start {it|them} again if the exit was not intended.
+unit-failed:
+  like: unknown-error
+  says: "{Node} exited with a status other than 0."
 stop-loop:  # its effect is stopped between two runs
   layer: process
   effect: impaired
@@ -629,6 +646,10 @@ loop-slow:
   needs: 3
   says: "The Raft loop of {node} is slow[[: one iteration took {took}]]."
   harmless: {kind: slow Raft loop, why: a single slow iteration is harmless, unless: it repeats or the leader changes}
+task-slow:
+  like: loop-slow
+  says: "An internal task of {node} is slow[[: one took {took}]]."
+  harmless: {kind: slow task, why: a single slow task is harmless, unless: it repeats or the leader changes}
 slow-requests:
   like: late-heartbeat
   layer: request
@@ -654,9 +675,15 @@ overloaded:
   every: 30
   cause: overloaded
   certainty: likely
-  says: "{Node} is overloaded, and drops or rejects work."
+  says: "{Node} reports that it is overloaded."
   unknown: ""
   harmless: {}
+descriptors-low:
+  like: overloaded
+  says: "{Node} has used most of its file descriptors."
+  step:
+    says: Find what holds the connections open, and raise the open file limit.
+    run: [ss -tnp]
 pool-full:
   like: overloaded
   needs: 1
@@ -686,7 +713,7 @@ apply-behind:
   every: 30
   cause: slow-apply
   certainty: likely
-  says: The applied index of {node} is far behind its commit index.
+  says: "{Node} reports that it is behind in applying entries."
   step: *watch-disk
 
 # Links.
@@ -762,7 +789,7 @@ messages-dropped:
   takes: []
   recurs: ""
   cause: buffer-full
-  says: "{Node} drops messages to {peer} because the send buffer does not drain fast enough."
+  says: "{Node} drops messages to {peer} before it sends them."
 wrong-port:
   layer: identity
   effect: impaired
@@ -843,6 +870,9 @@ snapshot-not-sent:
   says: "A snapshot transfer between {node} and {peer} fails."
   step:
     says: Check the receiver's free disk space, and whether the transfer exceeds a timeout or a proxy's limit.
+catch-up-fails:
+  like: snapshot-not-sent
+  says: "A replica's catch-up fails on {node}."
 snapshot-repeats:
   layer: link
   effect: impaired
@@ -1087,6 +1117,9 @@ reads-wait:
   step: *check-voters
   unknown: Whether the leader is slow or missing.
   harmless: {kind: delayed read, why: a single delayed read is harmless, unless: it continues}
+reads-slow:
+  like: reads-wait
+  says: "Reads on {node} are slow[[: one took {took}]]."
 requests-fail:
   layer: request
   effect: impaired

@@ -50,7 +50,7 @@ classes:
     rank: 59
     certainty: likely
     cause: tls-failure
-    says: The other side is reachable, but the TLS settings or certificates do not match.
+    says: The TLS handshake fails, usually because the settings or certificates do not match.
     step:
       says: Find the exact reason in the other side's log, and check that both sides use TLS with the same CA.
       run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
@@ -209,7 +209,7 @@ classes:
     rank: 85
     certainty: likely
     cause: start-failed
-    says: The process lacks permission to read or write a file. The data itself is not corrupt.
+    says: The process lacks a permission, usually for a file. That does not indicate corrupt data.
     step: {says: Compare the owner of the file in the quoted error with the user that the service runs as.}
   - name: port_in_use
     words: [address already in use, only one usage of each socket address, eaddrinuse]
@@ -258,6 +258,7 @@ classes:
     cause: unreachable
     majority: quorum-lost
     says: Connections time out.
+    says_of_request: No response arrives in time.
     advice: >-
       Find out what the operation in the quoted error waited for: a leader, a peer or the disk. Raise its timeout only if it was
       making progress.
@@ -385,6 +386,7 @@ about_storage: [wal, snapshot*, segment, segments, rocksdb, bolt*, bbolt, log st
   start raft, high watermark, write ahead, snap file, keyindex]
 about_network: [dial*, connect*, i/o timeout, tcp, socket, handshake, heartbeat*, append*, vote*, poll*, probe, ping, peer*,
   send*, join*]
+about_connecting: [dial*, connect, connecting, connection timed out, connection timeout, handshake]
 
 # The errors that a client gets for a write. A fault of its request is one of request_faults, or one of request_parts together with
 # one of faults_of_part.

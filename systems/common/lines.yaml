@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # TERM and INT ask a process to stop. An exit code says little: Consul exits with 1 when it is stopped. A failure is
-  # therefore no crash, but it needs a clean shutdown before it or a sign of health after it.
+  # TERM and INT ask a process to stop, and a JVM then exits with 143 or 130. Any other exit code says little: Consul exits with 1
+  # when it is stopped. A failure is therefore no crash, but it needs a clean shutdown before it or a sign of health after it.
   killed: &killed
-    - {if: {how: exited, signal: [FAILURE, INVALIDARGUMENT]}, sign: unknown_error}
-    - {if: {how: exited}, skip: true}
-    - {if: {signal: [TERM, INT]}, skip: true}
+    - {if: {signal: [TERM, INT, SUCCESS]}, sign: stopping, raises: unit-stopped}
+    - {if: {how: exited, status: ['130', '143']}, sign: stopping, raises: unit-stopped}
+    - {if: {how: exited}, sign: unknown_error, raises: unit-failed}
   # Why the swarm part of Docker's daemon stopped.
   swarm-ended: &swarm-ended
     - {if: {event.text: '{}needs a valid unlock key{}'}, raises: swarm/locked}
@@ -535,21 +535,35 @@ dialects:
   # What other programs log about a server that died without a last line.
   - name: systemd and the kernel
     doc: >-
-      journal lines reporting that a server's process was killed, ran out of memory or dumped core, when they are mixed with the
+      journal lines reporting that a server's process exited, was killed, ran out of memory or dumped core, when they are mixed with the
       server's own log.
     family: Raft
     hook: isKilledServer
     rules:
-      - text: '{program:name}.service: Main process exited, code={how:name}, status={:int}/{signal:name}'
+      - text: '{program:name}.service: Main process exited, code={how:name}, status={status:int}/{signal:name}'
         sign: died
         cases: *killed
         samples:
           - line: 'May 06 10:11:12 m1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL'
             means: 'symptom Text:"etcd.service: Main process exited, code=killed, status=9/KILL" Symptom:died What:etcd'
-      - text: '{program:name}.service: main process exited, code={how:name}, status={:int}/{signal:name}'
+          - line: 'May 06 10:11:12 m1 systemd[1]: nats.service: Main process exited, code=exited, status=2/INVALIDARGUMENT'
+            means: 'symptom Text:"nats.service: Main process exited, code=exited, status=2/INVALIDARGUMENT" Symptom:unknown_error What:nats Condition:unit-failed'
+      - text: '{program:name}.service: main process exited, code={how:name}, status={status:int}/{signal:name}'
         sign: died
         cases: *killed
         unverified: true
+      - text: '{program:name}.service: Deactivated successfully'
+        sign: stopping
+        raises: unit-stopped
+        samples:
+          - line: 'May 06 10:11:12 m1 systemd[1]: etcd.service: Deactivated successfully.'
+            means: 'symptom Text:"etcd.service: Deactivated successfully." Symptom:stopping What:etcd Condition:unit-stopped'
+      - text: '{program:name}.service: Succeeded.'
+        sign: stopping
+        raises: unit-stopped
+        samples:
+          - line: 'May 06 10:11:12 m1 systemd[1]: vault.service: Succeeded.'
+            means: 'symptom Text:"vault.service: Succeeded." Symptom:stopping What:vault Condition:unit-stopped'
       - text: '{}ut of memory: Killed process {:int} ({program:name})'
         sign: died
         raises: out-of-memory

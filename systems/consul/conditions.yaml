@@ -30,7 +30,7 @@ entry-skipped:
   ends_process: false
   until: [started]
   every: 200
-  says: "{Node} skips entries of an unknown type, which a newer server wrote."
+  says: "{Node} skips entries or operations of an unknown type, which usually come from a newer server."
 
 same-node-id:
   like: name-conflict

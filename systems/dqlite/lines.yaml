@@ -142,9 +142,10 @@ dialects:
         unverified: true
       - text: 'log mismatch -> truncate ({index:int})'
         sign: log_conflict
+        what: truncated from
         samples:
           - line: 'LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  f   src/raft/replication.c:36 log mismatch -> truncate (43)'
-            means: 'symptom Index:43 Symptom:log_conflict'
+            means: 'symptom Index:43 Symptom:log_conflict What:truncated from'
       - text: 'log mismatch -> send old entries to {peer:int}'
         sign: append_refused
         samples:

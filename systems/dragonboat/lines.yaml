@@ -159,9 +159,10 @@ dialects:
             group: '1'
       - text: 'received {count:int} votes and {} rejections, quorum is {}'
         sign: noise
+        what: tally
         samples:
           - line: '2024-05-06 10:11:12.133456 W | raft: [f:1,l:10,t:3,c:9,a:9] [00001:00002] t4 received 2 votes and 0 rejections, quorum is 2'
-            means: 'symptom Term:4 LogTerm:3 Last:10 Commit:9 Applied:9 Count:2 Symptom:noise Self:00001:00002'
+            means: 'symptom Term:4 LogTerm:3 Last:10 Commit:9 Applied:9 Count:2 Symptom:noise Self:00001:00002 What:tally'
             group: '1'
       - text: 'received {count:int} preVotes and {} rejections, quorum is {}'
         sign: noise

@@ -91,17 +91,20 @@ dialects:
             means: 'symptom Term:7 Symptom:vote_denied Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} has received {count:int} {type:name} votes and {:int} vote rejections'
         sign: noise
+        what: tally
         source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:57.912Z","caller":"raft/raft.go:1302","msg":"2c3d3eb84ba2b1f2 has received 2 MsgVoteResp votes and 0 vote rejections"}'
-            means: 'symptom Type:MsgVoteResp Count:2 Symptom:noise Self:2c3d3eb84ba2b1f2'
-      - text: '{self:hex} [quorum:{:int}] has received {count:int} {:name} votes and {:int} vote rejections'
+            means: 'symptom Type:MsgVoteResp Count:2 Symptom:noise Self:2c3d3eb84ba2b1f2 What:tally'
+      - text: '{self:hex} [quorum:{:int}] has received {count:int} {type:name} votes and {:int} vote rejections'
         sign: noise
+        what: tally
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d [quorum:7] has received 7 MsgVoteResp votes and 7 vote rejections'
-            means: 'symptom Count:7 Symptom:noise Self:8e9e05c52164694d'
+            means: 'symptom Type:MsgVoteResp Count:7 Symptom:noise Self:8e9e05c52164694d What:tally'
       - text: '{self:hex} [q:{:int}] has received {count:int} votes and {:int} vote rejections'
         sign: noise
+        what: tally
         unverified: true
       - text: '{self:hex} [logterm: {:int}, index: {last:int}, vote: {:hex}] cast {type:name} for {peer:hex} [logterm: {logterm:int}, index: {index:int}] at term {term:int}'
         sign: vote_granted
@@ -331,9 +334,10 @@ dialects:
             means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
       - text: '{self:hex} [quorum:{:int}] has received {count:int} votes and {:int} vote rejections'
         sign: noise
+        what: tally
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d [quorum:7] has received 7 votes and 7 vote rejections'
-            means: 'symptom Count:7 Symptom:noise Self:8e9e05c52164694d'
+            means: 'symptom Count:7 Symptom:noise Self:8e9e05c52164694d What:tally'
       - text: 'entry at index {index:int} missing from unstable log; ignoring'
         sign: noise
         source: log_unstable.go v3.6.0
@@ -767,7 +771,7 @@ dialects:
       - text: '{self:hex} state.commit {commit:int} is out of range [{:int}, {last:int}]'
         sign: died
         what: log
-        hook: classifyLostEntries
+        quote: true
         source: raft.go v3.6.0
         note: The stored commit index is outside the range of the stored log, so the log and the HardState are inconsistent.
         samples:
@@ -1012,5 +1016,5 @@ dialects:
 harmless:
   - text: found conflict at index
     when: always
-    why: a follower discards entries that were never committed, as Raft requires
-    unless: a panic follows
+    why: a follower replaces entries that conflict with the leader's, as Raft requires
+    unless: a panic follows or a voter has lost its data

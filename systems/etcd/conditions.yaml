@@ -43,7 +43,7 @@ v2-data:
 own-entry-wrong:
   like: bad-config
   takes: []
-  says: The --name and --initial-advertise-peer-urls of {node} match no entry in its --initial-cluster.
+  says: The --name and --initial-advertise-peer-urls of {node} do not agree with its --initial-cluster.
   step: {says: "Add NAME=URL to --initial-cluster with exactly that name, scheme, host and port, and start {node} again."}
 set-twice:
   like: own-entry-wrong
@@ -105,10 +105,11 @@ no-member-answers:
 join-refused:
   like: join-failed
   takes: []
-  says: "{Node} cannot join because an existing member does not respond."
+  says: "{Node} cannot join because an existing member is unhealthy or has not started."
   step: {says: "List the members, and look for one that is down, was deleted without being removed, or was never started."}
 waits-for-members:
   like: join-refused
+  says: "{Node} is waiting to join, because the cluster does not accept a new member yet."
   needs: 3
   every: 10
   until: [leader, joined, ready]
@@ -230,7 +231,7 @@ write-failed:
 members-unusable:
   like: members-differ
   certainty: likely
-  says: "{Node} exited because its stored member list is unreadable or conflicts with a membership change in its log."
+  says: "{Node} exited because it cannot read or update its stored member list."
   step: {says: "Back up the data directory of {node}, and list the members on a node that has a leader."}
 check-failed:
   like: exited

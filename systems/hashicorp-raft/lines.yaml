@@ -696,14 +696,18 @@ dialects:
         sign: link_up
         way: out
         what: replication
+        cases: [{if: {peer: ['{{Nonvoter {}', '{{Staging {}', '{}"Suffrage":1{}', '{}"Suffrage":2{}']}, set: {text: nonvoter}}]
         source: replication.go v1.7.3
         samples:
+          - line: '2024-05-06T10:11:14.104Z [INFO]  agent.server.raft: pipelining replication: peer="{Nonvoter n4 10.0.0.4:8300}"'
+            means: 'symptom Text:"nonvoter" Symptom:link_up out Peer:n4=10.0.0.4:8300 What:replication'
           - line: '2024-05-06T10:11:14.104Z [INFO]  agent.server.raft: pipelining replication: peer="{Voter n2 10.0.0.2:8300}"'
             means: 'symptom Symptom:link_up out Peer:n2=10.0.0.2:8300 What:replication'
       - text: 'pipelining replication to peer {server}'
         sign: link_up
         way: out
         what: replication
+        cases: [{if: {server: ['{{Nonvoter {}', '{{Staging {}']}, set: {text: nonvoter}}]
         source: replication.go v1.0.0
         samples:
           - line: '2018/05/06 10:11:12 [INFO] raft: pipelining replication to peer {Voter n2 10.0.0.2:8300}'
@@ -861,16 +865,18 @@ dialects:
             means: 'symptom LogTerm:3 Symptom:append_refused out'
       - text: clearing log suffix
         sign: log_conflict
+        what: truncated from
         keys: {from: index, to: last}
-        note: Entries that were never committed are replaced by those of the new leader. No acknowledged write is lost.
+        note: Entries that conflict with the new leader's are replaced. They were never committed, unless a voter has lost its data.
         source: raft.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  raft: clearing log suffix: from=81 to=90'
-            means: 'symptom Index:81 Last:90 Symptom:log_conflict'
+            means: 'symptom Index:81 Last:90 Symptom:log_conflict What:truncated from'
       - text: 'Clearing log suffix from {index:int} to {last:int}'
         sign: log_conflict
+        what: truncated from
         source: raft.go v1.0.0
-        samples: [{line: '2018/05/06 10:11:12 [WARN] raft: Clearing log suffix from 7 to 7', means: 'symptom Index:7 Last:7 Symptom:log_conflict'}]
+        samples: [{line: '2018/05/06 10:11:12 [WARN] raft: Clearing log suffix from 7 to 7', means: 'symptom Index:7 Last:7 Symptom:log_conflict What:truncated from'}]
       - text: skipping application of old log
         sign: noise
         note: The state machine has already applied this entry, and skips it.
@@ -1614,8 +1620,8 @@ harmless:
     unless: it continues for minutes with the same last index
   - text: clearing log suffix
     when: passing
-    why: entries that were never committed are replaced by those of the new leader
-    unless: the leader keeps changing
+    why: entries that conflict with the new leader's are replaced
+    unless: the leader keeps changing or a voter has lost its data
   - text: found temporary snapshot
     when: always
     why: an incomplete snapshot is ignored

@@ -39,6 +39,7 @@ cannot-connect:
 request-timed-out:
   like: cannot-connect
   costs_vote: false
+  says: "{Node} keeps disconnecting from {peer}."
 login-refused:
   like: peer-unreachable
   layer: identity

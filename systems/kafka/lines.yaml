@@ -1718,6 +1718,14 @@ dialects:
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Corruption found in segment 7, truncating to offset 7 (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:entries_lost What:cut to what can be read Condition:kafka/log-truncated'}
+      - text: 'Recovering {:int} logs from {} since no clean shutdown file was found'
+        sign: recovered
+        what: no clean shutdown
+        applies: *in-kafka
+        note: The broker was not shut down cleanly, so it checks its logs before it serves.
+        source: core/src/main/scala/kafka/log/LogManager.scala
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO Recovering 7 logs from /srv/kafka since no clean shutdown file was found (kafka.log.LogManager)', means: 'symptom Symptom:recovered What:no clean shutdown'}
       - text: 'Found invalid messages in log segment {}__cluster_metadata-0{} at byte offset'
         sign: recovered
         what: cut to what can be read

@@ -5,7 +5,7 @@ disabled:
   rank: 80
   every: 0
   until: [started]
-  says: "{Node} disabled JetStream after a failed write. It stays disabled until the server is restarted."
+  says: "{Node} disabled JetStream because it cannot store more data. It stays disabled until the server is restarted."
 memory-used-up:
   like: quota
   until: [started]

@@ -285,11 +285,18 @@ dialects:
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] File system permission denied while writing, disabling JetStream', means: 'symptom Symptom:storage_broken permission_denied Condition:nats/disabled'}
       # Indexes left by an unclean shutdown are discarded, and rebuilt from the blocks.
+      - text: 'Filestore [{}] Stream state outdated, last block has additional entries'
+        sign: recovered
+        what: no clean shutdown
+        note: The server was not shut down cleanly, so a stream's index is rebuilt from the message blocks.
+        samples:
+          - line: '[3142] 2026/11/25 17:21:23.140832 [WRN] Filestore [_meta_] Stream state outdated, last block has additional entries, will rebuild'
+            means: 'symptom Symptom:recovered What:no clean shutdown'
       - text: 'Filestore [{what}] Stream state {}'
         sign: noise
         note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         samples:
-          - line: '[3142] 2026/11/25 17:21:23.140832 [WRN] Filestore [_meta_] Stream state outdated, last block has additional entries, will rebuild'
+          - line: '[3142] 2026/11/25 17:21:23.140832 [WRN] Filestore [_meta_] Stream state could not detect prior first sequence'
             means: 'symptom Symptom:noise What:_meta_'
       - text: 'Filestore [{what}] Recovering stream state from index errored: {}'
         sign: noise
@@ -323,11 +330,13 @@ dialects:
         unverified: true
       - text: 'Internal subscription on "{what}" took too long: {dur:word}'
         sign: loop_slow
+        raises: task-slow
         samples:
           - line: '[7] 2024/05/06 10:12:12.123462 [WRN] Internal subscription on "$SYS.REQ" took too long: 2.6s'
-            means: 'symptom Duration:2.6s Symptom:loop_slow What:$SYS.REQ'
+            means: 'symptom Duration:2.6s Symptom:loop_slow What:$SYS.REQ Condition:task-slow'
       - text: 'Readloop processing time: {dur:word}'
         sign: loop_slow
+        raises: task-slow
         unverified: true
 
       # Entries that cannot be read or applied.
@@ -2339,12 +2348,13 @@ dialects:
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state encountered internal inconsistency on recover', means: 'symptom Symptom:noise What:ORDERS'}
-      - text: 'Filestore [{what}] Stream state outdated, found extra blocks, will rebuild'
-        sign: noise
+      - text: 'Filestore [{}] Stream state outdated, found extra blocks, will rebuild'
+        sign: recovered
+        what: no clean shutdown
         note: The server was not shut down cleanly, so a stream's index is rebuilt from the message blocks.
         source: server/filestore.go v2.14.5
         samples:
-          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state outdated, found extra blocks, will rebuild', means: 'symptom Symptom:noise What:ORDERS'}
+          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state outdated, found extra blocks, will rebuild', means: 'symptom Symptom:recovered What:no clean shutdown'}
       - text: 'Filestore [{what}] Stream state encountered internal inconsistency on write'
         sign: noise
         note: A stream's in-memory counts did not match its blocks, and are rebuilt from them.
@@ -2427,22 +2437,25 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error loading msg seq 7 for recovering message schedules: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
       - text: 'Filestore [{what}] UpdateConfig took {dur:word}'
         sign: loop_slow
+        raises: task-slow
         note: An operation on a stream's store took over a minute, as it can with millions of subjects. The stream is blocked during that time.
         source: server/filestore.go v2.14.5
         samples:
-          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] UpdateConfig took 1m2s', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS'}
+          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] UpdateConfig took 1m2s', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS Condition:task-slow'}
       - text: 'Filestore [{what}] enforceMsgPerSubjectLimit took {dur:word}'
         sign: loop_slow
+        raises: task-slow
         note: An operation on a stream's store took over a minute, as it can with millions of subjects. The stream is blocked during that time.
         source: server/filestore.go v2.14.5
         samples:
-          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] enforceMsgPerSubjectLimit took 1m2s', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS'}
+          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] enforceMsgPerSubjectLimit took 1m2s', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS Condition:task-slow'}
       - text: 'Filestore [{what}] WriteFullState took {dur:word} ({} bytes)'
         sign: loop_slow
+        raises: task-slow
         note: An operation on a stream's store took over a minute, as it can with millions of subjects. The stream is blocked during that time.
         source: server/filestore.go v2.14.5
         samples:
-          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] WriteFullState took 1m2s (7 bytes)', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS'}
+          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] WriteFullState took 1m2s (7 bytes)', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS Condition:task-slow'}
       - text: 'Filestore [{what}] Partial cache: offset slot index {} is less zero'
         sign: unknown_error
         quote: true

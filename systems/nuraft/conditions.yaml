@@ -21,6 +21,20 @@ pre-vote-rejected:
   step:
     says: Check which address the leader has for the ID of {node}, and connect to that Raft port from the leader.
   unknown: Whether that leader is still running.
+# NuRaft has one request in flight to each peer, and skips a peer whose last request got neither a response nor an error.
+vote-not-sent:
+  layer: election
+  about: peer
+  effect: none
+  rank: 35
+  needs: 3
+  every: 10
+  until: [leader, peer-removed]  # a message from the peer comes over another connection
+  cause: unreachable
+  certainty: likely
+  says: "{Node} {sends|send} no vote request to {peer}, because {an earlier request is|earlier requests are} still waiting for a response."
+  step:
+    says: Check that {node} can connect to the Raft port of {peer}. If so, restart {node} to replace the stuck connections.
 leader-is-asked:
   like: outsider-campaigns
   rank: 43

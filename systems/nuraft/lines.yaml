@@ -172,13 +172,15 @@ dialects:
       - text: 'failed to send prevote request: peer {peer:int} ({}) is busy'
         sign: send_dropped
         trouble: buffer_full
+        raises: nuraft/vote-not-sent
         source: src/handle_vote.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: failed to send prevote request: peer 2 (7) is busy, count 8', means: 'symptom Symptom:send_dropped buffer_full Peer:2'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: failed to send prevote request: peer 2 (7) is busy, count 8', means: 'symptom Symptom:send_dropped buffer_full Peer:2 Condition:nuraft/vote-not-sent'}]
       - text: 'failed to send vote request: peer {peer:int} ({}) is busy'
         sign: send_dropped
         trouble: buffer_full
+        raises: nuraft/vote-not-sent
         source: src/handle_vote.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: failed to send vote request: peer 2 (7) is busy', means: 'symptom Symptom:send_dropped buffer_full Peer:2'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: failed to send vote request: peer 2 (7) is busy', means: 'symptom Symptom:send_dropped buffer_full Peer:2 Condition:nuraft/vote-not-sent'}]
       - text: 'cancelled non-blocking client request '
         sign: request_failed
         source: src/handle_client_request.cxx b053451
@@ -220,10 +222,11 @@ dialects:
         way: in
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: log entry CRC mismatch: local calculation 7, from message 8', means: 'symptom Symptom:link_down corrupted in'}]
-      - text: "rollback sm commit index from {commit:int} to {index:int}, it shouldn't happen and may indicate data loss"
-        sign: entries_lost
+      - text: "rollback sm commit index from {commit:int} to {index:int}"
+        sign: log_conflict
+        what: truncated after
         source: src/handle_append_entries.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: rollback sm commit index from 90 to 90, it shouldn''t happen and may indicate data loss', means: 'symptom Index:90 Commit:90 Symptom:entries_lost'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: rollback sm commit index from 90 to 80, it shouldn''t happen and may indicate data loss', means: 'symptom Index:80 Commit:90 Symptom:log_conflict What:truncated after'}]
       - text: "Peer's lastLogIndex is too large {last:int} v.s. {index:int}"
         sign: died
         raises: nuraft/follower-ahead
@@ -232,8 +235,9 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: Peer''s lastLogIndex is too large 80 v.s. 90,', means: 'symptom Index:90 Last:80 Text:"Peer''s lastLogIndex is too large 80 v.s. 90," Symptom:died Condition:nuraft/follower-ahead'}]
       - text: 'rollback logs: {index:int} - {last:int}'
         sign: log_conflict
+        what: truncated from
         source: src/handle_append_entries.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Information> RaftInstance: rollback logs: 90 - 80, commit idx req 7, quick 8, sm 9, num log entries 10, current count 11', means: 'symptom Index:90 Last:80 Symptom:log_conflict'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Information> RaftInstance: rollback logs: 90 - 80, commit idx req 7, quick 8, sm 9, num log entries 10, current count 11', means: 'symptom Index:90 Last:80 Symptom:log_conflict What:truncated from'}]
       - text: invalid snapshot, this usually means a bug from state machine implementation
         sign: died
         what: snapshot

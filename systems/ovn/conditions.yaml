@@ -10,7 +10,7 @@ long-poll:
 misrouted:
   like: wrong-member
   needs: 1
-  says: "{Node} receives messages for another server ID, which used to have this address and which the sender still counts as a member."
+  says: "{Node} receives messages for another server ID, which the sender expects at this address."
   step:
     says: Check the server list for two IDs at the same address.
     run: *status

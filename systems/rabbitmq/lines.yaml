@@ -349,6 +349,14 @@ dialects:
         samples:
           - line: '2026-12-26 01:27:03.555710+00:00 [info] <0.207.0>  Starting RabbitMQ 4.2.5 on Erlang 27.3.4 [jit]'
             means: 'symptom Symptom:started'
+      - text: 'Message store "{}/msg_store_persistent": rebuilding indices from scratch'
+        sign: recovered
+        what: no clean shutdown
+        note: The virtual host is new, or the node was not shut down cleanly.
+        source: deps/rabbit/src/rabbit_msg_store.erl
+        samples:
+          - line: '2024-05-06 10:11:13.123456+00:00 [warning] <0.357.0> Message store "7KQ2ZC4DAB/msg_store_persistent": rebuilding indices from scratch'
+            means: 'symptom Symptom:recovered What:no clean shutdown'
       - text: 'node           : {self:word}'
         sign: self
         samples:

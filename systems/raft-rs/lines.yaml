@@ -92,15 +92,15 @@ dialects:
             group: region-10
       - text: received votes response
         sign: vote_got
-        keys: {from: peer, type: type}
+        keys: {from: peer, type: type, approvals: count}
         cases: [{if: {vote: 'false'}, sign: vote_denied}]
         source: src/raft.rs aafb07c
         samples:
           - line: '[2024/05/06 10:11:12.126 +00:00] [INFO] [raft.rs:2151] ["received votes response"] [term=6] [type=MsgRequestVoteResponse] [approvals=2] [rejections=0] [from=13] [vote=true] [raft_id=12] [region_id=10]'
-            means: 'symptom Type:MsgVoteResp Term:6 Symptom:vote_got Self:tikv-peer-12 Peer:tikv-peer-13'
+            means: 'symptom Type:MsgVoteResp Term:6 Count:2 Symptom:vote_got Self:tikv-peer-12 Peer:tikv-peer-13'
             group: region-10
           - line: '[2024-05-06T10:11:12.600Z INFO  raft::raft] received votes response, raft_id: 1, term: 2, type: MsgRequestVoteResponse, approvals: 2, rejections: 0, from: 2, vote: true'
-            means: 'symptom Type:MsgVoteResp Term:2 Symptom:vote_got Self:1 Peer:2'
+            means: 'symptom Type:MsgVoteResp Term:2 Count:2 Symptom:vote_got Self:1 Peer:2'
       - text: '[logterm: {}, index: {last:int}, vote: {}] cast vote for {peer:int} [logterm: {logterm:int}, index: {index:int}] at term {term:int}'
         sign: vote_granted
         keys: {msg type: type}

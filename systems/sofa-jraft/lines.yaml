@@ -159,9 +159,10 @@ dialects:
             means: 'symptom Index:4410 Applied:4500 Symptom:storage_broken What:log Condition:indexes-conflict'
       - text: 'Truncating storage to lastIndexKept={index:int}'
         sign: log_conflict
+        what: truncated after
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java v1.4.0
         samples:
-          - {line: '2025-10-20 12:00:00,250 WARN Truncating storage to lastIndexKept=7.', means: 'symptom Index:7 Symptom:log_conflict'}
+          - {line: '2025-10-20 12:00:00,250 WARN Truncating storage to lastIndexKept=7.', means: 'symptom Index:7 Symptom:log_conflict What:truncated after'}
       - text: 'Call fsync on file {} cost {ms:int} ms'
         sign: disk_slow
         what: fsync

@@ -13,7 +13,7 @@ sealed-again:
   rank: 58
   says: "{Node} has sealed itself, so it neither votes nor serves requests."
   step:
-    says: Fix the error before the quoted line, then unseal {node}.
+    says: Fix the last error before the seal in the log of {node}, then unseal it.
     run: [vault status]
 # Vault always starts sealed. This only explains why its peers do not reach it.
 not-unsealed:

@@ -29,6 +29,7 @@ const (
 	RestsOnSilence                    // unless a line states it, messages show it only by what is missing
 	IsObservation                     // it says what happens to messages, and not why
 	NeedsSecondLine                   // an assertion alone does not support it
+	IsOutsideData                     // it keeps a node from working, and leaves its data as it was
 )
 
 // FromSymptoms are the traits of the causes that can be inferred without a line that states them.
@@ -61,6 +62,7 @@ var traitsByName = map[string]Trait{
 	"rests-on-silence":  RestsOnSilence,
 	"is-observation":    IsObservation,
 	"needs-second-line": NeedsSecondLine,
+	"is-outside-data":   IsOutsideData,
 }
 
 // Has reports whether name has any of the traits in t.

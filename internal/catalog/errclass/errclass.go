@@ -11,11 +11,12 @@ import (
 
 // A File is the content of errors.yaml.
 type File struct {
-	Classes      []Class      `yaml:"classes" required:"true"` // by precedence
-	AboutStorage []string     `yaml:"about_storage"`
-	AboutNetwork []string     `yaml:"about_network"`
-	ClientErrors ClientErrors `yaml:"client_errors"`
-	ErrorReplies ErrorReplies `yaml:"error_replies"`
+	Classes         []Class      `yaml:"classes" required:"true"` // by precedence
+	AboutStorage    []string     `yaml:"about_storage"`
+	AboutNetwork    []string     `yaml:"about_network"`
+	AboutConnecting []string     `yaml:"about_connecting"`
+	ClientErrors    ClientErrors `yaml:"client_errors"`
+	ErrorReplies    ErrorReplies `yaml:"error_replies"`
 }
 
 // A Class is a kind of error, independent of how a program words it.
@@ -33,9 +34,18 @@ type Class struct {
 	// The rest is what the class adds to a condition that takes its Family.
 	Family          string `yaml:"family"`
 	Rank            int    `yaml:"rank"`
-	Proves          bool   `yaml:"proves"`   // one such error proves that a peer is unreachable
-	Majority        string `yaml:"majority"` // the cause if it affects a majority of the voters
+	Proves          bool   `yaml:"proves"`          // one such error proves that a peer is unreachable
+	Majority        string `yaml:"majority"`        // the cause if it affects a majority of the voters
+	SaysOfRequest   string `yaml:"says_of_request"` // replaces Says unless the error is that of an attempt to connect
 	systems.Meaning `yaml:",inline"`
+}
+
+// SentenceFor returns what the class says about the text of an error.
+func (c *Class) SentenceFor(text string) string {
+	if c.SaysOfRequest != "" && load().connecting.find(text) < 0 {
+		return c.SaysOfRequest
+	}
+	return c.Says
 }
 
 // FaultRank is the rank from which an error names the fault itself, so that one line is enough.
@@ -49,13 +59,13 @@ func (c *Class) IsLocal() bool { return c.IsFault() && (c.Family == "disk" || c.
 
 // compiled is Table, prepared for searching.
 type compiled struct {
-	classes, storage, network *matcher
-	troubles                  []model.Trouble // by the index of a class
-	byTrouble                 [256]*Class
+	classes, storage, network, connecting *matcher
+	troubles                              []model.Trouble // by the index of a class
+	byTrouble                             [256]*Class
 }
 
 var load = sync.OnceValue(func() *compiled {
-	c := &compiled{storage: newMatcher(Table.AboutStorage), network: newMatcher(Table.AboutNetwork)}
+	c := &compiled{storage: newMatcher(Table.AboutStorage), network: newMatcher(Table.AboutNetwork), connecting: newMatcher(Table.AboutConnecting)}
 	var lists [][]string
 	for i := range Table.Classes {
 		class := &Table.Classes[i]

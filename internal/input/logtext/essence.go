@@ -123,7 +123,7 @@ var writerHead = regexp.MustCompile(`^(?:[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]|[A
 //	2026-01-02T15:04:01.637271Z  INFO app::raft::replica:
 //	2019-03-01 10:00:00.1 W |
 var linePrefix = regexp.MustCompile(`^(?:raft ?|\[(?:[0-9]+|[a-z-]+)\] )?(?:[\[(]?(?:[IWEFD][0-9]{4,6}|[0-9]+[-/:][-0-9/:.,+TZ]+|[-+][0-9]{2}:[0-9]{2}|(?i:debug|dbg|info|inf|warn|warning|wrn|error|err|fatal|ftl|trace|trc))[\])]?:? +|[IWECND] \| )+` +
-	`(?:\w+(?:::\w+)+: |\w+(?:::\w+)*\] |(?:[0-9]+ )?\[?[\w/.-]+\.(?:go|rs|cc):[0-9]+[\]:] )?`)
+	`(?:\w+(?:::\w+)+: |\w+(?:::\w+)*\] |(?:[0-9]+ ){0,2}\[?[\w/.-]+\.(?:go|rs|cc|cpp):[0-9]+[\]:] )?`)
 
 // ovsPrefix is the time, sequence number, module and level of Open vSwitch.
 var ovsPrefix = regexp.MustCompile(`^[-0-9T:.]+Z\|[0-9]+\|[^|]+\|[A-Z]+\|`)

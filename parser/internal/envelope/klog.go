@@ -14,6 +14,7 @@ import (
 //	I0506 10:11:12.123456    1234 file.go:123] message
 //	I0506 10:11:12.123456    1234 file.go:123] "message" key="value"
 //	I20240506 10:11:12.971657 31337 raft_consensus.cc:1120] message
+//	I0506 10:11:12.123456 31337 4294969344 src/braft/node.cpp:1120] message
 func readKlogRecord(p *Reader, r *Record) bool {
 	s := r.Msg
 	if len(s) < 24 || !crdbLevel(s[0]) || !ascii.IsDigit(s[1]) {
@@ -42,6 +43,10 @@ func readKlogRecord(p *Reader, r *Record) bool {
 	}
 
 	rest = bytes.TrimLeft(rest[t:], " ")
+	if _, t = ascii.ReadUint(rest); t > 0 && ascii.HasPrefix(rest[t:], " ") { // brpc adds the ID of its own thread
+		rest = rest[t+1:]
+	}
+
 	end := bytes.Index(rest, []byte("] "))
 	if end < 3 || !isWord(rest[:end], 200) || bytes.LastIndexByte(rest[:end], ':') < 0 {
 		return false

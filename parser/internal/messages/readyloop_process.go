@@ -93,7 +93,7 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 		e.Node = model.NodeID(n)
 	}
 
-	for _, opening := range [...]string{"tocommit(", "to_commit ", "state.commit "} {
+	for _, opening := range [...]string{"tocommit(", "to_commit ", "state.commit ", "hs.commit "} {
 		at := bytes.Index(s, []byte(opening))
 		if at < 0 {
 			continue

@@ -73,6 +73,8 @@ func (l *Logs) findExit(m *history.Member) (status model.MemberStatus, exit *his
 			if h.FinalStop[m.Index] == nil && !h.IsRetired(m, history.Forever) {
 				status = model.MemberDown // a fatal error caused the shutdown
 			}
+		case f.Condition() == history.UnitFailed && exit == nil:
+			status, exit = model.MemberDown, f
 		case exit == nil:
 		case f.BeginsRun, f.Sign == model.Serving && status == model.MemberDown,
 			(f.ShowsLeader() || f.HasSign(model.CampaignBegun, model.LinkUp, model.Serving)) && f.End-exit.End > h.Timeouts(history.Quiet):

@@ -93,7 +93,7 @@ func (r *groupBuilder) buildGroups() []Result {
 			since[n] = slices.MinFunc(stuck, func(a, b *history.Span) int { return cmp.Compare(a.From, b.From) }).From
 		}
 
-		key := fmt.Sprint(leaderless, touched[n])
+		key := fmt.Sprint(leaderless, touched[n], r.MayBreakSafety(n))
 		if !leaderless {
 			key += r.conditions.Summarize(n)
 		}

@@ -1,6 +1,7 @@
 package stored
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -52,22 +53,25 @@ func claimRisk(risk *dataRisk) *check.Result {
 	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, risk.Headline+".", risk.Nodes, risk.Proof)
 	symptom.Scope, symptom.Since, symptom.IsUnsafe = model.ClusterScope, risk.Since, risk.Violation != ""
 
-	backup := answer.CopyFirst()
+	first := answer.CopyFirst()
+	if risk.First != "" {
+		first = model.AnswerStep{Says: risk.First, Run: []string{}}
+	}
 	if risk.Now != "" {
-		backup.Says += " " + risk.Now
+		first.Says += " " + risk.Now
 	}
 
 	cause := check.NewCause(risk.Cause, model.ProvenBasis, risk.Because, risk.Nodes, risk.Proof)
-	cause.Certainty, cause.Steps = risk.Certainty, []model.AnswerStep{backup}
+	cause.Certainty, cause.Steps = risk.Certainty, []model.AnswerStep{first}
 	for _, says := range risk.Then {
 		cause.Steps = append(cause.Steps, model.AnswerStep{Says: says, Run: []string{}})
 	}
 
 	r := check.NewClaim(check.DataRisk, risk.Headline, model.Findings{Symptom: symptom, Cause: cause})
 	r.Claim.Data = risk.Data
-	if symptom.IsUnsafe {
-		r.Breaks = &model.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(risk.Proof),
-			Unsafe: true, Remedy: answer.CopyFirst().Says}
+	if symptom.IsUnsafe || risk.IsFault {
+		r.Breaks = &model.Violation{Name: cmp.Or(risk.Violation, risk.Cause), Nodes: r.Causes[0].Nodes, Summary: r.Says,
+			Evidence: slices.Clone(risk.Proof), Unsafe: symptom.IsUnsafe, Remedy: cmp.Or(risk.First, answer.CopyFirst().Says)}
 	}
 	return r
 }

@@ -7,6 +7,7 @@
 //	risk.go                     forced clusters, conflicting or truncated logs, different cluster IDs
 //	reset.go                    members that restarted without their data
 //	split.go, split_status.go   members that committed different entries
+//	breach.go                   truncations of committed entries, and leaders without a majority
 //	keep.go                     which copy has every entry that the others have
 //
 // An index from a log is a lower bound unless the node has had no leader since, because most servers log nothing while

@@ -41,12 +41,13 @@ func Judge(groups []model.Group, ends check.Endings, histories history.Histories
 	data := map[int]Data{}
 	for i := range groups {
 		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
+		h, name := histories.FindGroup(g.Group)
 		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State() != model.Fine)
-		if len(data) == mostCompared || len(own) == 0 && !logsMatter {
+		hasRoom := len(data) < mostCompared && (len(own) > 0 || logsMatter)
+		if !hasRoom && !h.MayBreakSafety(name) {
 			continue
 		}
 
-		h, name := histories.FindGroup(g.Group)
 		set, outputs := newReplicaSet(h, name, g.Members, o), statuses.Read(own, g.Nodes, o)
 		for _, e := range own {
 			set.addStatus(outputs.NameOf(e), e)

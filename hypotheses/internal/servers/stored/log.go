@@ -66,7 +66,7 @@ func (r *logReader) read(f *history.Fact) {
 		r.applied = f
 	case f.Sign == model.StartedUp && f.Has(model.HasTerm|model.HasLast):
 		r.readStart(f)
-	case isUnconfigured(f):
+	case f.IsUnconfiguredStart():
 		r.noteEmptyStart(f)
 		r.setLast(f, 0, nil)
 	case f.Sign == model.Membership && f.What() == model.RecoveryFile:
@@ -239,7 +239,7 @@ func (s *replicaSet) isFinal(m *history.Member, f *history.Fact) bool {
 	switch {
 	case slices.ContainsFunc(later, func(x *history.Fact) bool { return x.Group == s.group && knowsLeader(x) }):
 		return false
-	case isUnconfigured(f):
+	case f.IsUnconfiguredStart():
 		staysLeaderless := isLeaderless && (hasEnded || members.ReadLogs(h).IsLeaderless(s.group))
 		return staysLeaderless && staysUnconfigured(later)
 	case !m.HasLog():
@@ -253,7 +253,7 @@ func (s *replicaSet) isFinal(m *history.Member, f *history.Fact) bool {
 // staysUnconfigured reports whether the lines after an unconfigured start show that the node still has no member list.
 func staysUnconfigured(later []*history.Fact) bool {
 	takesPart := func(f *history.Fact) bool {
-		startsConfigured := isStartWithIndex(f) && !isUnconfigured(f)
+		startsConfigured := isStartWithIndex(f) && !f.IsUnconfiguredStart()
 		return startsConfigured ||
 			f.HasSign(model.CampaignBegun, model.LeaderLost, model.VoteGranted, model.AppendRefused, model.SnapshotApplied)
 	}
@@ -262,9 +262,4 @@ func staysUnconfigured(later []*history.Fact) bool {
 
 func isStartWithIndex(f *history.Fact) bool {
 	return f.Sign == model.StartedUp && f.Has(model.HasIndex)
-}
-
-// isUnconfigured reports whether a node starts without an entry that lists members.
-func isUnconfigured(f *history.Fact) bool {
-	return isStartWithIndex(f) && f.Index == 0 && f.Symptom != nil && len(f.Symptom.Members) == 0
 }

@@ -18,10 +18,12 @@ type dataRisk struct {
 	Data      *model.Data
 	Cause     string
 	Violation string // the safety property that is broken; empty unless lines prove it
+	IsFault   bool   // without a Violation: a line shows that a node has lost data, so the verdict is at least a fault
 	Certainty model.Certainty
 	Nodes     []string // that the cause applies to
 	Headline  string   // without its last full stop
 	Because   string
+	First     string   // the step that replaces the backup, where no data is known to be lost
 	Now       string   // the step that cannot wait until the data is copied
 	Then      []string // the steps after the data is copied
 	Since     *string
@@ -31,7 +33,8 @@ type dataRisk struct {
 // findRisk returns the most serious risk, or nil. For isMismatch, see listClaims.
 func (s *replicaSet) findRisk(isMismatch bool) *dataRisk {
 	return cmp.Or(s.findSoleLeaders(), s.findTakeover(), s.findReset(), s.findEmptyMajority(), s.findForce(), s.findConflict(),
-		s.findLeaderBehind(), s.findSharedLeaderID(), s.findOtherCluster(isMismatch), s.findTruncatedLog())
+		s.findLeaderBehind(), s.findSharedLeaderID(), s.findOtherCluster(isMismatch), s.findTruncatedLog(),
+		s.findTruncation(), s.findMinorityLeader())
 }
 
 // findForce finds a node that was forced to form a new cluster while others had more entries.

@@ -18,6 +18,7 @@ type fault struct {
 	*systems.NodeCondition
 	name, node string
 	caller     string // who fails to reach the node
+	isOfVotes  bool   // the calls that fail are vote requests
 	since      model.Stamp
 	took       say.Value // from the lines of its proof
 	proof      []model.Position
@@ -242,7 +243,7 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 
 	hasRestarted := peer.Starts > 1 && since > first.Time // a stale connection fails with any batch
 	name := "rpc-fails"
-	class := last.Symptom.Trouble
+	class, isOfVotes := last.Symptom.Trouble, last.Symptom.What == "openraft vote"
 	switch {
 	case peer.Stop.Times > 0 && last != first:
 		name = "peer-stopped"
@@ -251,18 +252,18 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 		}
 	case class == model.Refused && !isRunning:
 		name = "peer-down"
-	case class == model.TimedOut && (last.Symptom.What == "openraft vote" || peer.HasTicks && !isRunning):
+	case class == model.TimedOut && (isOfVotes || peer.HasTicks && !isRunning):
 		name = "peer-silent" // a vote waits for a whole election timeout, and a slow peer would still log its ticks
 	case last.Duration > 0, strings.HasPrefix(last.Text, "Err(Elapsed"):
 		name = "rpc-times-out"
 	case class == model.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == model.UnclearTrouble:
 		name = "batch-fails"
-	case last.Symptom.What == "openraft vote" && isRunning:
+	case isOfVotes && isRunning:
 		name = "vote-rpc-fails"
 	}
 
 	f := c.newFault(name, id, last)
-	f.caller = n.ID
+	f.caller, f.isOfVotes = n.ID, isOfVotes
 	f.since = first.Time
 	f.took = say.StatedDuration(last)
 	return f, true

@@ -252,6 +252,8 @@ func (c *cluster) findImpact(faults []fault, nodes []string) impact {
 			Values: say.Values{"lost": say.Count(len(voters)), "voters": say.Count(len(c.voters))}}
 	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
 		x.Headline = say.Wording{Template: "Writes to leader {id} do not complete", Values: ofLeader}
+	case top.Layer == "link" && top.isOfVotes:
+		x.State, x.Headline = model.Impaired, about(nodes, "Vote requests to {node} fail")
 	case top.Layer == "link":
 		x.State, x.Headline = model.Impaired, about(nodes, "Replication to {node} fails")
 	default:

@@ -275,6 +275,11 @@ func TestMistakes(t *testing.T) {
 			l.until(6000, 2, core+"received tick: 1", vote+"1", vote+"3")
 			l.until(6000, 3, core+"received tick: 1")
 		}},
+		{"votes to one member fail", "impaired vote-rpc-fails", "Vote requests to node 3 fail", func(l logs) {
+			const vote = "WARN core::raft_core: while requesting vote, error: NetworkError: 404 Not Found, target: "
+			l.until(6000, 2, core+"received tick: 1", vote+"3")
+			l.until(6000, 3, core+"received tick: 1")
+		}},
 		{"a member has just stopped", "", "shut down cleanly", func(l logs) {
 			l.at(11, 3, core+"raft node is initializing")
 			l.at(900, 3, stop)

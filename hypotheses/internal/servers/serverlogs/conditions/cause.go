@@ -47,6 +47,12 @@ func (v *view) blame(c *condition) candidate {
 	for _, p := range c.parts {
 		facts = append(facts, p.best)
 	}
+	if c.Layer == "election" && history.IsLink[c.best.Sign] { // a running peer that a candidate cannot ask is the vote that it lacks
+		isOfRunningPeer := func(o *condition) bool { return o.isSameFault(c) && o.peer != nil && v.Table.IsRunning(o.peer) }
+		if o := v.find(c.node, isOfRunningPeer); o != nil {
+			facts = slices.Insert(facts, 0, o.best)
+		}
+	}
 
 	x := v.newCandidate(m, own, nil, v.quote(facts...))
 	x.source = c

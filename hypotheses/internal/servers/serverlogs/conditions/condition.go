@@ -183,9 +183,9 @@ func (c *condition) rank() int {
 func (c *condition) findMeaning() systems.Meaning {
 	m := c.Meaning
 	if r := c.reason; r != nil {
-		m.Says += " " + r.Says
+		m.Says += " " + c.reasonText()
 		if c.name == unknownError && c.isStated() {
-			m.Says = r.Says
+			m.Says = c.reasonText()
 		}
 
 		isGuessAboutRunningNode := r.Certainty == model.Possible && c.Certainty == model.Proven && c.Effect == impaired
@@ -210,7 +210,7 @@ func (c *condition) reasonText() string {
 	if c.reason == nil {
 		return ""
 	}
-	return c.reason.Says
+	return c.reason.SentenceFor(c.best.Text)
 }
 
 // isExit reports whether the condition ends its process.

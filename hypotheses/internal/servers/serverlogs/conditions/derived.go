@@ -69,6 +69,22 @@ func (v *view) refineRemovals() {
 	}
 }
 
+// refineUnitExits makes a fault of an exit with status 0, if only systemd logs it and it follows an error that ends the process.
+func (v *view) refineUnitExits() {
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.name == history.UnitStopped }) {
+		endsProcess := func(o *condition) bool {
+			return o.EndsProcess && o.counts() && o.Layer == "identity" && c.first.At-o.last.End <= v.Timeouts(history.Quiet)
+		}
+		if v.find(c.node, endsProcess) != nil {
+			row := *c.NodeCondition
+			row.Effect = stopped
+			refined := *c
+			refined.NodeCondition, v.open[slices.Index(v.open, c)] = &row, &refined
+		}
+	}
+	v.indexOpen()
+}
+
 // addUnlistedAddresses adds a condition for each node that campaigns from an IP address missing from its own member list.
 func (v *view) addUnlistedAddresses() {
 	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.is("no-leader") }) {

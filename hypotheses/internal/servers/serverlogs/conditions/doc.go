@@ -19,7 +19,7 @@
 //	sideeffect.go  what looks like a cause, and may be an effect
 //	basis.go     whether the cause is observed, proven or inferred
 //	untested.go  what may be said about a system that has not been run
-//	proof.go     the lines of the symptom and of the cause; step.go has their steps
+//	proof.go     the lines of the symptom and of the cause (proof_before.go); step.go has their steps
 //	others.go    the problems that the cause does not explain
 //	findings.go  makes the findings from these decisions; result.go adds their effect on writes
 //

@@ -190,12 +190,20 @@ func (v *view) describeFault(worst, root *condition, reach reach, cause candidat
 	}
 
 	isUnexplainedStart := root.Cause == causes.StartFailed && !root.isOfPack() && root.reason == nil
-	if isOwn && worst.name == "exited" && worst.reason == nil {
-		s.crash = worst.first
-	} else if isUnexplainedStart && len(addLines(cause.lines, v.quoteBeside(cause.lines, maxProofs, s.lines...)...)) == 1 {
-		s.crash = root.first
+	switch {
+	case isOwn && worst.name == "exited" && worst.reason == nil:
+		s.fatal = worst.first
+	case root.isErrorState() && root.reason == nil:
+		s.fatal = root.first
+	case isUnexplainedStart && len(addLines(cause.lines, v.quoteBeside(cause.lines, maxProofs, s.lines...)...)) == 1:
+		s.fatal = root.first
 	}
 	return s
+}
+
+// isErrorState reports whether a running process has given up after an earlier error.
+func (c *condition) isErrorState() bool {
+	return c.Cause == causes.NodeErrorState || c.name == "vault/sealed-again"
 }
 
 // chooseHeadline returns the key in sentences.yaml for the worst condition, and the nodes that it applies to.

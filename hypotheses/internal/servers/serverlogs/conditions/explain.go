@@ -26,7 +26,7 @@ type Explanation struct {
 }
 
 // lineTests are the tests that need no other line.
-var lineTests = []string{"", "lacks-entries", "may-reuse-identity", "loses-connection", "names-storage", "is-fatal"}
+var lineTests = []string{"", "lacks-entries", "saved-commit-is-below-log", "loses-connection", "names-storage", "is-fatal"}
 
 // ExplainEvent explains the condition that an event raises.
 func ExplainEvent(e *model.Event, packs systems.Set) Explanation {
@@ -46,7 +46,7 @@ func ExplainEvent(e *model.Event, packs systems.Set) Explanation {
 		return Explanation{Matters: t.Matters["no"]}
 	}
 
-	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
+	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), best: f, events: 1, isProven: row.Proves}
 	c.isProven = c.isProven || c.TooLong > 0 && e.Duration > time.Duration(c.TooLong)*packs.ElectionTimeout(model.UnknownSystem)
 	if r := t.reasonOf(f); r != nil && slices.Contains(c.Takes, r.Family) {
 		c.reason, c.isProven = r, c.isProven || r.Rank >= statedRank

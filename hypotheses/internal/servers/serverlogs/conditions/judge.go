@@ -80,6 +80,7 @@ func (j *Judge) Judge(g *model.Group, finding *Finding) *End {
 	v.addLeaderDoubts()
 	v.addReadyLoopFaults()
 	v.addStopLoops()
+	v.refineUnitExits()
 	doubted := v.dropDelayedProbes()
 
 	// Raft does not depend on clocks, so an outage takes precedence.

@@ -73,7 +73,7 @@ func (v *view) isBack(c *condition) bool {
 // isSuperseded reports whether a later repair or membership change made a condition obsolete.
 func (v *view) isSuperseded(c *condition) bool {
 	switch {
-	case v.isRemovalSuperseded(c), v.isForcedRecoveryDone(c), v.isHandshakeRepaired(c):
+	case v.isRemovalSuperseded(c), v.isForcedRecoveryDone(c), v.isHandshakeRepaired(c), v.isConflictSettled(c):
 		return true
 	}
 	return c.is("slow-requests") && v.isDefragmentedAfter(c)
@@ -114,6 +114,21 @@ func (v *view) isHandshakeRepaired(c *condition) bool {
 	hasCeased := areAllBack || v.End-c.best.End > v.Timeouts(2*history.Around)
 	later := history.Between(v.FactsBy[c.node.Index], max(c.first.At, c.best.End-v.Timeouts(history.Missed)), history.Forever)
 	return hasCeased && slices.ContainsFunc(later, history.WithSign(model.LinkUp))
+}
+
+// isConflictSettled reports whether the node whose name was in conflict has joined since. A node that restarts at a new address
+// conflicts with its own former entry until the others give that up. Two running nodes would keep conflicting.
+func (v *view) isConflictSettled(c *condition) bool {
+	if c.name != "name-conflict" {
+		return false
+	}
+
+	name := c.last.PeerName()
+	return slices.ContainsFunc(history.Between(v.FactsBy[c.node.Index], c.last.End, history.Forever), func(f *history.Fact) bool {
+		hasPeerJoined := name != "" && f.Sign == model.LinkUp && f.PeerName() == name
+		hasRejoined := name == "" && f.What() == model.Joined && v.Table.HasRejoinedAfter(c.last, v.group)
+		return f.Seq > c.last.Seq && (hasPeerJoined || hasRejoined)
+	})
 }
 
 func (v *view) isDefragmentedAfter(c *condition) bool {

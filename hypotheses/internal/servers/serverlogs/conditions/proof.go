@@ -108,27 +108,14 @@ func (v *view) quoteFindings(s symptom, c candidate, warnings []*history.Fact) (
 	if len(ofSymptom) == 0 && len(s.lines) > 0 {
 		ofSymptom = v.quote(s.lines[0])
 	}
-	if s.crash != nil {
-		ofSymptom = addLines(ofSymptom, v.quoteErrorBefore(s.crash)...)
+	if s.fatal != nil {
+		ofSymptom = addLines(ofSymptom, v.quoteErrorBefore(s.fatal)...)
 	}
 	return ofCause, addLines(ofSymptom, v.quoteBeside(addLines(ofCause, ofSymptom...), maxProofs, warnings...)...)
 }
 
 // maxBeforeRecovery is how many lines of an incident that is over are quoted, besides its end.
 const maxBeforeRecovery = 2
-
-// quoteErrorBefore quotes the first of the unexplained errors that immediately precede a crash. A signal or a nil dereference
-// gives no reason of its own.
-func (v *view) quoteErrorBefore(crash *history.Fact) []line {
-	const within = 5 // lines
-	for _, s := range crash.By.Lines {
-		isAbove := s.Pos.Source == crash.Pos.Source && s.Pos.Line < crash.Pos.Line && crash.Pos.Line-s.Pos.Line <= within
-		if isAbove && history.SignOf(&s.Event) == model.UnknownError && s.Time >= crash.At-v.Timeouts(history.Around) {
-			return []line{{Quote: v.Quote(&history.Fact{Sighting: s, By: crash.By}, "just before the crash")}}
-		}
-	}
-	return nil
-}
 
 // exceptionText finds the reason that the parser has taken from a Java stack trace.
 var exceptionText = regexp.MustCompile(`(?:^|: )(\w*(?:Exception|Error)\b.{0,40})`)

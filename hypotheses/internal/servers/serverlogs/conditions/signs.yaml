@@ -6,6 +6,7 @@
 - {sign: died, when: lacks-acknowledged-entries, raises: [log-lost, exited]}
 - {sign: died, when: lacks-leaders-commit, raises: [log-too-short, exited]}
 - {sign: died, when: lacks-entries, raises: [index-beyond-log, exited]}
+- {sign: died, when: saved-commit-is-below-log, raises: [commit-below-snapshot, exited]}
 - {sign: died, when: applies-beyond-commit, raises: [applied-ahead, exited]}
 - {sign: died, what: [bootstrapped before], raises: [started-empty, exited]}
 - {sign: died, trouble: [corrupted], raises: [log-corrupt, exited]}
@@ -47,14 +48,17 @@
 - {sign: heartbeat_late, raises: [late-heartbeat]}
 - {sign: loop_slow, what: [JVM pause], when: is-short-pause, raises: []}
 - {sign: loop_slow, what: [JVM pause], raises: [paused]}
+- {sign: loop_slow, what: [route, snapshot, lock, data store], raises: [task-slow]}
 - {sign: loop_slow, raises: [loop-slow]}
 - {sign: append_slow, raises: [loop-slow]}
 - {sign: apply_slow, trouble: [timed_out, cancelled], raises: [requests-fail]}
 - {sign: request_slow, what: [publish], raises: [write-given-up]}
 - {sign: [apply_slow, request_slow, read_slow], when: outlasts-timeout, raises: [slow-requests], proves: true}
 - {sign: [apply_slow, request_slow], raises: [slow-requests]}
+- {sign: read_slow, what: [read-only range, read-only txn], raises: [reads-slow]}
 - {sign: read_slow, raises: [reads-wait]}
 - {sign: overload, trouble: [too_large], raises: [large-entry]}
+- {sign: overload, what: [file descriptors], raises: [descriptors-low]}
 - {sign: overload, raises: [overloaded]}
 - {sign: apply_broken, what: [snapshot], trouble: [unclear, too_large], raises: [snapshot-rejected]}
 - {sign: apply_broken, what: [snapshot], raises: [snapshot-not-saved]}
@@ -109,6 +113,7 @@
 
 # Replication.
 - {sign: snapshot_send_failed, trouble: [refused, no_route, name_unknown], raises: [peer-unreachable]}
+- {sign: snapshot_send_failed, what: [catchup], raises: [catch-up-fails]}
 - {sign: snapshot_send_failed, raises: [snapshot-not-sent]}
 - {sign: snapshot_sent, shows: [snapshot-sent]}
 - {sign: snapshot_applied, raises: [snapshot-repeats], shows: [peer-answers]}

@@ -21,7 +21,7 @@ type symptom struct {
 	isUndated bool        // since only orders its lines, which print no time
 
 	lines     []*history.Fact
-	crash     *history.Fact // an exit that gives no reason, so that the errors before it are quoted; may be nil
+	fatal     *history.Fact // an exit or an error state without a reason, so that the error before it is quoted; may be nil
 	lastError *history.Fact // the error that none follows; may be nil
 	recovery  *history.Fact // the line that shows its end; may be nil
 

@@ -34,6 +34,7 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	"lacks-leaders-commit":       func(_ *history.History, f *history.Fact) bool { return f.IsLeaderCommitBeyondLog() },
 	"lacks-own-commit":           func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() && f.Has(model.HasCommit) },
 	"lacks-entries":              func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() },
+	"saved-commit-is-below-log":  func(_ *history.History, f *history.Fact) bool { return f.IsSavedCommitBelowLog() },
 	"applies-beyond-commit": func(_ *history.History, f *history.Fact) bool {
 		return f.Has(model.HasIndex|model.HasCommit) && f.Index > f.Commit
 	},

@@ -85,6 +85,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 
 	e.assignOnlyGroups()
 	e.joinStreamNames()
+	e.dropOtherUnits()
 	e.dropLossWithoutReason()
 	e.dropAssumedWriteErrors()
 	e.dropRefusalsBeforeWin()

@@ -97,6 +97,11 @@ type History struct {
 	ShowsAllMembers  bool                // see connectsToAllVoters
 	AddressChanges   map[*Member][]*Fact // by member: the lines with which its address changed
 	logsYields       map[*Member]bool    // cache for keepsLeading: whether a member logs its step-downs
+	isDownBeforeLog  map[*Member]bool    // see unclean.go
+	sharesLog        map[*Member]bool    // see findSharedLogs
+
+	Truncations  map[string]*Truncation  // by group
+	MinorityWins map[string]*MinorityWin // by group
 }
 
 // A Leadership is the history of one group's leader.
@@ -173,6 +178,7 @@ func buildHistory(e *Evidence) *History {
 
 	h.maintenance = generic.Filter(h.Facts, WithSign(model.Maintenance))
 	h.findRuns()
+	h.isDownBeforeLog = h.findAbsencesBeforeLogs()
 	h.findAddresses()
 	h.countVoters()
 	for _, l := range h.Groups {
@@ -185,7 +191,15 @@ func buildHistory(e *Evidence) *History {
 	h.markLongOutages()
 	h.findFailedRuns()
 	h.applied = generic.Filter(h.Facts, h.isApplied)
+
+	h.sharesLog = h.findSharedLogs()
+	h.Truncations, h.MinorityWins = h.findTruncations(), h.findMinorityWins()
 	return h
+}
+
+// MayBreakSafety reports whether a group has a truncation or an election that Raft forbids. h may be nil.
+func (h *History) MayBreakSafety(group string) bool {
+	return h != nil && (h.Truncations[group] != nil || h.MinorityWins[group] != nil)
 }
 
 // Build returns the history of one cluster. It corrects the clocks where elections prove that they differ.

@@ -16,7 +16,7 @@ func (h *History) IsUnplannedRestart(f *Fact) bool {
 	facts := h.FactsBy[f.By.Index]
 	i := slices.IndexFunc(facts, func(x *Fact) bool { return x.HasSign(model.RoleTaken, model.LeaderKnown, model.Serving) })
 	if ranBefore := i >= 0 && facts[i].At+h.Timeouts(AtOnce) < f.At; !ranBefore {
-		return false
+		return h.endsRunUnannounced(f)
 	}
 
 	// etcd raft logs its initial role one line before its start, which looks like an earlier run without timestamps.
@@ -76,7 +76,9 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if isStarting || h.isPlannedStop(f.By, f.At) || h.asksStoppedVoter(f) {
 		return true
 	}
-	return f.About != nil && (h.isPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At) && !h.wasDownBeforeLog(f.About, f.At))
+
+	isPeerDown := h.isDownBeforeLog[f.About] && f.At < f.About.FirstLineAt()
+	return f.About != nil && (h.isPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At) && !isPeerDown)
 }
 
 // asksStoppedVoter reports whether a vote request to an unnamed peer fails while another member is stopped on purpose.
@@ -106,25 +108,6 @@ func (h *History) awaitsSecondVoter(f *Fact) bool {
 	voters, _ := h.Voters(f.Group)
 	wasLearner := slices.ContainsFunc(about, WithSign(model.MemberPromoted))
 	return slices.Contains(voters, f.About) && !wasLearner && !slices.ContainsFunc(h.Members, mayHaveRun)
-}
-
-// wasDownBeforeLog reports whether a time falls in an absence of m that precedes its log, as after rotation, and is too long for
-// a restart. That excludes a cluster that is just starting, a new member, and a program whose older log may show a clean stop.
-func (h *History) wasDownBeforeLog(m *Member, at model.Stamp) bool {
-	first := m.FirstLineAt()
-	if !h.IsAligned || at >= first {
-		return false
-	}
-
-	about := h.FactsAbout[m.Index]
-	i := slices.IndexFunc(about, func(f *Fact) bool { return f.Trouble == model.Refused })
-	if i < 0 || first-about[i].At <= h.Timeouts(Missed) {
-		return false
-	}
-
-	logsStops := slices.ContainsFunc(h.Runs[m.Index], func(f *Fact) bool { return f.What() != model.EndsSilently })
-	isNew := slices.ContainsFunc(h.Additions, func(f *Fact) bool { return f.About == m })
-	return !logsStops && !isNew && len(Between(h.Runs[about[i].By.Index], -Forever, first)) == 0
 }
 
 // isListenerClosing reports whether either end of a failed connection is shutting down. For the peer, a refused

@@ -22,6 +22,13 @@ func (f *Fact) IsLeaderCommitBeyondLog() bool {
 	return isFromLeader && f.Commit > f.Last
 }
 
+// IsSavedCommitBelowLog reports whether a starting node rejects the commit index of its HardState, although its log extends that far.
+// The index is then below the start of the range, which is the index of the snapshot.
+func (f *Fact) IsSavedCommitBelowLog() bool {
+	isOfHardState := strings.Contains(f.Text, "hs.commit ") || strings.Contains(f.Text, "state.commit ")
+	return isOfHardState && f.Has(model.HasCommit|model.HasLast) && f.Commit <= f.Last
+}
+
 // LacksAcknowledgedEntries reports whether the leader's commit index is beyond the log of a node, and another line shows that the
 // node was in the cluster before its last start. It is then the node itself that has acknowledged those entries.
 // h is nil for a single line.

@@ -3,6 +3,7 @@ package history
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -48,4 +49,25 @@ func (e *Evidence) takeSupervision(logs []*timeline.Speaker) []*timeline.Speaker
 		return []*timeline.Speaker{&only}
 	}
 	return others
+}
+
+// The conditions of systemd's lines about the exit of a unit. The What of such a line is the unit's name.
+const (
+	UnitStopped = "unit-stopped"
+	UnitFailed  = "unit-failed"
+)
+
+// dropOtherUnits drops the exits of another system's server. A journal has all units of its host, such as a Consul agent beside Nomad.
+func (e *Evidence) dropOtherUnits() {
+	packs, own := e.Options.Packs, e.Options.System
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		if f.Condition() != UnitStopped && f.Condition() != UnitFailed || own == model.UnknownSystem || own.IsLibrary() {
+			return false
+		}
+
+		name, _, _ := strings.Cut(strings.ReplaceAll(f.What(), "@", "-"), "-")
+		unit := model.System(name)
+		isRelated := unit == own || packs.Info(own).Runs == unit || packs.Info(unit).Runs == own
+		return packs.Find(unit) != nil && !isRelated
+	})
 }

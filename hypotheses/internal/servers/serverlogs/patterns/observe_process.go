@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -50,8 +51,19 @@ func seeDeathAtStart(c *incident, m *history.Member) []*history.Fact {
 	runs := c.Runs[m.Index]
 	return generic.Filter(c.observe(dies, m), func(f *history.Fact) bool {
 		i := sort.Search(len(runs), func(i int) bool { return runs[i].At > f.At })
-		return i > 0 && f.At-runs[i-1].At < c.Timeouts(history.Missed)
+		return i > 0 && f.At-runs[i-1].At < c.Timeouts(history.Missed) && c.mayBeOfData(f)
 	})
+}
+
+// mayBeOfData reports whether a fatal error leaves open that the node's data caused it. A port in use or a wrong flag does not.
+func (c *incident) mayBeOfData(f *history.Fact) bool {
+	if named := c.Options.Packs.Condition(f.Condition()); named != nil && named.Cause != "" {
+		return causes.Has(named.Cause, causes.RemedyMovesData)
+	}
+
+	isOfSettings := f.What() == "flags" || f.What() == "listener" || f.What() == "initial cluster"
+	isUnclassified := f.HasTrouble(model.NoTrouble, model.UnclearTrouble, model.Corrupted, model.Closed, model.FileMissing)
+	return isUnclassified && !isOfSettings
 }
 
 func seeStop(c *incident, m *history.Member) []*history.Fact {

@@ -35,13 +35,15 @@ func seeLostData(c *incident, m *history.Member) []*history.Fact {
 
 // statesLoss reports whether a line says that entries are lost, and does not only compare two indexes.
 func statesLoss(c *incident, f *history.Fact) bool {
-	isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
+	isTruncation := f.What() == history.TornWrite // it may remove only a torn write, which was never acknowledged
 	if f.Sign != model.EntriesLost || isTruncation || f.Has(model.HasCommit) {
 		return false
 	}
 
-	named := c.Options.Packs.Condition(f.Condition())
-	return named == nil || named.Certainty != model.Possible
+	if named := c.Options.Packs.Condition(f.Condition()); named != nil {
+		return named.Certainty != model.Possible
+	}
+	return f.IsBeyondLog() || f.Symptom.Level == model.Fatal // an entry that is merely not found may have been compacted
 }
 
 // hadEntries reports whether an earlier line of f's node shows entries in its log. A high term does not: it also rises in a

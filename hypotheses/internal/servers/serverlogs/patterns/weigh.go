@@ -242,8 +242,8 @@ func (c *incident) DescribeCause(x *Explanation) model.Cause {
 	isInferred := causes.Has(out.Name, causes.FromSymptoms) && !slices.ContainsFunc(x.Lines, history.WithSign(model.Died))
 	out.Proven = out.Proven && (!isInferred || tested.HasLogs(c.Options.Packs.Info(c.Options.System)))
 
-	// A complete lack of connections fits a wrong address and a firewall alike.
-	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins })
+	// A complete lack of connections fits a wrong address and a firewall alike, and a failed start has many causes besides the data.
+	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins && r.observation != diesAtStart })
 	for _, m := range who {
 		out.Nodes = append(out.Nodes, m.Name)
 	}
