@@ -76,7 +76,8 @@ func (n *node) checkSavedLog(old *process, last sighting) {
 	}
 }
 
-// checkSaves looks for the save that is missing before each restart that has lost something. The first line of such a breach is the promise.
+// checkSaves looks for the save that is missing before each restart that has lost something. The first line of such a breach is the
+// promise.
 func (r *run) checkSaves() {
 	if !r.options.Traced.Has(stage.Saves) {
 		return

@@ -10,7 +10,8 @@ import (
 )
 
 // checkWrites is the step after the backup, where entries may be lost.
-const checkWrites = "Check whether the writes from before that time can be read. Replay any that are missing from a backup or from the clients."
+const checkWrites = "Check whether the writes from before that time can be read. " +
+	"Replay any that are missing from a backup or from the clients."
 
 // findTruncation finds a follower that removed entries which were committed, or may have been.
 func (s *replicaSet) findTruncation() *dataRisk {

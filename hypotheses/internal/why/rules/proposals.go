@@ -62,7 +62,8 @@ func (s *Symptom) findMissingEntry(write *recent.Line) *Finding {
 		return nil
 	}
 
-	f := blame(write, 1, say.Values{"index": indexOf(write), "ends": sayEnd(last)}, mark(last, "its log"), expect(write, "no entry has this index")).
+	values := say.Values{"index": indexOf(write), "ends": sayEnd(last)}
+	f := blame(write, 1, values, mark(last, "its log"), expect(write, "no entry has this index")).
 		saying("{Leader} returned index {index} for a new command, but {its|their} log {ends}")
 
 	// Where only saves show the log, the entry may be in memory.

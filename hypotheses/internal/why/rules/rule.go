@@ -41,8 +41,10 @@ const (
 )
 
 // partOrder follows an election, and then a write.
-var partOrder = []Part{VotePart, CampaignPart, StepDownPart, TimerPart, ProposePart, SendPart, TransportPart, LockPart, HangPart, AppendPart,
-	ProgressPart, CommitPart, ApplyPart, ClientPart, SnapshotPart, MembershipPart, PersistPart, PanicPart}
+var partOrder = []Part{
+	VotePart, CampaignPart, StepDownPart, TimerPart, ProposePart, SendPart, TransportPart, LockPart, HangPart, AppendPart,
+	ProgressPart, CommitPart, ApplyPart, ClientPart, SnapshotPart, MembershipPart, PersistPart, PanicPart,
+}
 
 // CompareParts orders two parts for a list of rules.
 func CompareParts(a, b Part) int { return slices.Index(partOrder, a) - slices.Index(partOrder, b) }

@@ -17,7 +17,8 @@ const recordsBefore = 5
 
 var (
 	// errorRecord matches the level of an error at the head of a record, in glog's form or as a word.
-	errorRecord = regexp.MustCompile(`^[EF]\d{4,8} |^.{0,80}?(?:\b(?:ERROR|ERRO|ERR|SEVERE|FATAL)\b|[<\[](?i:error)[>\]])|"?level"?[=:] ?"?error`)
+	errorRecord = regexp.MustCompile(
+		`^[EF]\d{4,8} |^.{0,80}?(?:\b(?:ERROR|ERRO|ERR|SEVERE|FATAL)\b|[<\[](?i:error)[>\]])|"?level"?[=:] ?"?error`)
 
 	// traceLine matches a line that continues a record with a stack trace.
 	traceLine = regexp.MustCompile(`^(?:\s|$|Caused by: |[\w.$]+(?:Exception|Error)\b)`)
