@@ -15,6 +15,11 @@ clock-jumped:
   like: clock-offset
   cause: clock-step
   says: "{Node} exited because its own clock jumped forward."
+clock-above-bound:
+  like: clock-jumped
+  certainty: possible
+  says: "{Node} exited because its clock passed the upper bound that it had stored."
+  unknown: Whether the clock jumped, or the bound was not renewed in time.
 not-joined:
   like: cannot-join
   needs: 3
@@ -52,7 +57,7 @@ first-range-silent:
   harmless: {kind: no gossip from the first range, why: a starting node has not received gossip yet, unless: it repeats or startup does not finish}
 replicas-differ:
   like: data-damaged
-  says: "{Node} found that the replicas of a range are inconsistent. The nodes in the minority will exit."
+  says: "{Node} found that the replicas of a range are inconsistent. The nodes in the minority may exit."
   step: &keep-all-stores
     says: "Keep the stores and their auxiliary/checkpoints directories on all nodes of the range. Do not replace any node yet: the majority is not always correct."
 replica-inconsistent:
@@ -67,4 +72,4 @@ critical-alert:
 range-check-failed:
   like: storage-suspected
   rank: 50
-  says: "{Node} exited because its state for a range is inconsistent. The cause is a CockroachDB bug, or writes that its disk lost."
+  says: "{Node} exited on a failed internal check of a range. Possible causes are a CockroachDB bug, or writes that its disk lost."

@@ -1351,10 +1351,10 @@ dialects:
         samples: [{line: 'F251020 12:00:00.250000 60 util/hlc/hlc.go:310 ⋮ [T1,Vsystem,n1] 9  detected forward time jump of 7 seconds is not allowed with tolerance of 8 seconds', means: 'symptom Text:"detected forward time jump of 7 seconds is not allowed with tolerance of 8 seconds" Symptom:died Self:n1 Condition:cockroachdb/clock-jumped'}]
       - text: 'wall time {} is not allowed to be greater than upper bound of '
         sign: died
-        raises: cockroachdb/clock-jumped
+        raises: cockroachdb/clock-above-bound
         hook: readLastWords
         source: pkg/util/hlc/hlc.go v20.1.17
-        samples: [{line: 'F251020 12:00:00.250000 60 util/hlc/hlc.go:347 ⋮ [T1,Vsystem,n1] 9  wall time 7 is not allowed to be greater than upper bound of 8.', means: 'symptom Text:"wall time 7 is not allowed to be greater than upper bound of 8." Symptom:died Self:n1 Condition:cockroachdb/clock-jumped'}]
+        samples: [{line: 'F251020 12:00:00.250000 60 util/hlc/hlc.go:347 ⋮ [T1,Vsystem,n1] 9  wall time 7 is not allowed to be greater than upper bound of 8.', means: 'symptom Text:"wall time 7 is not allowed to be greater than upper bound of 8." Symptom:died Self:n1 Condition:cockroachdb/clock-above-bound'}]
 
       # Fatal assertions.
       - text: 'failed to update store after merging range: '

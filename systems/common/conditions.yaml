@@ -11,7 +11,7 @@ log-corrupt:
   until: [leader]
   certainty: proven
   cause: log-corrupt
-  says: "{Node} cannot read its Raft log or database, and a restart will not help."
+  says: "{Node} cannot read its Raft log or database, and a restart is unlikely to help."
   step: &copy-first
     says: Back up the data directory of {node} before you change anything. Each start may modify it.
 log-lost:
@@ -45,6 +45,16 @@ indexes-conflict:
   step:
     says: Back up the data directory of every member. Then compare their last indexes, and check whether the leader started with older data.
     run: []
+conflicts-with-committed:
+  like: log-corrupt
+  certainty: possible
+  says: "{Node} exited because new entries conflict with its committed ones. That does not show which member's log is wrong."
+  step:
+    says: Back up the data directory of every member. Then check whether any of them started with empty or older data.
+state-inconsistent:
+  like: log-corrupt
+  certainty: likely
+  says: "{Node} exited because its Raft state failed a consistency check."
 applied-ahead:
   like: log-corrupt
   cause: applied-ahead
@@ -96,7 +106,7 @@ data-unusable:
   rank: 70
   certainty: likely
   takes: [disk, host]
-  says: "{Node} cannot use its stored data."
+  says: "{Node} failed to load or save its data."
 storage-suspected:
   like: data-unusable
   rank: 40
@@ -108,7 +118,7 @@ data-damaged:
   rank: 88
   until: [snapshot-installed, alarm-off]
   every: 200
-  says: "{Node} found corrupt data in its storage."
+  says: "{Node} found corrupt or missing data in its storage."
 log-gap:
   layer: storage
   effect: impaired
@@ -146,8 +156,11 @@ snapshot-not-saved:
   takes: [disk, host]
   cause: snapshot-failed
   certainty: proven
-  says: "{Node} cannot write, read or install a snapshot."
+  says: "{Node} cannot write, read, install or delete a snapshot."
   step: *check-disk
+compaction-fails:  # the last step of taking or installing a snapshot
+  like: snapshot-not-saved
+  says: "{Node} cannot remove old entries from its Raft log."
 snapshot-rejected:
   like: snapshot-not-saved
   says: "{Node} cannot load a snapshot into its state machine."
@@ -217,6 +230,11 @@ starts-as-removed:
   step:
     says: Check that {node} is configured to join the existing cluster. A node that bootstraps derives its old ID again.
   unknown: ""
+not-in-own-list:
+  like: removed
+  certainty: likely
+  says: "{Node} is not in its own stored member list, usually because it was removed from the cluster."
+  unknown: Whether it was removed. The leader's log would show that.
 told-removed:
   like: removed
   rank: 80
@@ -753,6 +771,9 @@ calls-fail:
   says: RPCs from {node} to {peer} fail.
   step:
     says: Read the quoted error, then the log of {peer} for the same minute.
+exchange-fails:
+  like: calls-fail
+  says: Communication between {node} and {peer} fails.
 connection-lost:
   like: peer-unreachable
   rank: 34
@@ -828,7 +849,7 @@ gossip-lost:
   costs_vote: false
   until: [peer-gossips, peer-answers, peer-removed]
   certainty: possible
-  says: Gossip probes get no response from {peer}.
+  says: Gossip messages to {peer} fail or get no response.
   harmless: {kind: missed probe, why: a single missed gossip probe is harmless, unless: it repeats}
 link-flaps:
   like: peer-unreachable

@@ -125,6 +125,7 @@ classes:
     cause: node-down
     majority: dead-voters
     says: Connections are refused, so nothing is listening at {that address|those addresses}.
+    says_if_implied: Connections fail, usually because nothing is listening at {that address|those addresses}.
     step:
       says: Check whether {peer} {is|are} running, and read {its|their} last log lines. If the port is open, {it is|they are} back up.
       run: ["nc -vz {host} {port}"]

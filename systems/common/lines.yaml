@@ -220,10 +220,11 @@ dialects:
         unverified: true
       - text: swarm component could not be started before timeout was reached
         sign: request_failed
+        raises: swarm/start-timed-out
         what: start
         samples:
           - line: 'time="2025-02-11T08:14:02Z" level=error msg="swarm component could not be started before timeout was reached"'
-            means: 'symptom Symptom:request_failed What:start'
+            means: 'symptom Symptom:request_failed What:start Condition:swarm/start-timed-out'
       - text: swarm component could not be started
         sign: died
         what: start

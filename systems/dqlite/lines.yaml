@@ -75,7 +75,7 @@ dialects:
           - line: 'LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  convertSetState     src/raft/convert.c:22 old_state: follower new_state: candidate'
             means: 'symptom Role:Candidate Symptom:role'
       - text: 'old_state: {} new_state: unavailable'
-        sign: storage_broken
+        sign: unknown_error
         unverified: true
       - text: 'beginning of term {term:int}'
         sign: noise

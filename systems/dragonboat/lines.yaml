@@ -683,10 +683,11 @@ dialects:
         unverified: true
       - text: 'entry {index:int} conflicts with committed entry, committed {commit:int}'
         sign: died
+        raises: conflicts-with-committed
         trouble: corrupted
         samples:
           - line: '2024-05-06 10:11:12.123456 W | raft: entry 12 conflicts with committed entry, committed 13'
-            means: 'symptom Index:12 Commit:13 Symptom:died corrupted'
+            means: 'symptom Index:12 Commit:13 Symptom:died corrupted Condition:conflicts-with-committed'
       - text: 'trying to apply not committed entry: {index:int}, {commit:int}'
         sign: died
         samples:
@@ -694,5 +695,6 @@ dialects:
             means: 'symptom Index:12 Commit:11 Symptom:died'
       - text: 'committed value moving backwards {}index {index:int}, committed {commit:int}'
         sign: died
+        raises: state-inconsistent
         trouble: corrupted
         unverified: true

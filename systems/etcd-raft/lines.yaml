@@ -435,10 +435,10 @@ dialects:
           - line: 'raft2024/05/06 10:11:12 WARN: 8e9e05c52164694d attempted to restore snapshot but it is not in the ConfState {[] [] [] [] false}; should never happen'
             means: 'symptom Symptom:membership_refused Self:8e9e05c52164694d What:snapshot without this node'
       - text: '{self:hex} attempted to restore snapshot {text}; should never happen'
-        sign: storage_broken
+        sign: unknown_error
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: 8e9e05c52164694d attempted to restore snapshot as leader; should never happen'
-            means: 'symptom Text:"as leader" Symptom:storage_broken Self:8e9e05c52164694d'
+            means: 'symptom Text:"as leader" Symptom:unknown_error Self:8e9e05c52164694d'
       - text: 'error occurred during starting a new node: {err}'
         sign: noise
         source: node.go v3.6.0
@@ -468,11 +468,11 @@ dialects:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","logger":"raft","caller":"v3@v3.6.0/raft.go:2130","msg":"pending MsgReadIndex should be released only after first commit in current term"}', means: 'symptom Symptom:noise'}
 
       - text: "{self:hex} can't become learner when restores snapshot "
-        sign: storage_broken
+        sign: unknown_error
         quote: true
         samples:
           - line: "raft2024/05/06 10:11:12 ERROR: 8e9e05c52164694d can't become learner when restores snapshot [index: 7, term: 7]"
-            means: 'symptom Text:"8e9e05c52164694d can''t become learner when restores snapshot [index: 7, term: 7]" Symptom:storage_broken Self:8e9e05c52164694d'
+            means: 'symptom Text:"8e9e05c52164694d can''t become learner when restores snapshot [index: 7, term: 7]" Symptom:unknown_error Self:8e9e05c52164694d'
       - text: '{self:hex} ignored addLeaner: do not support changing {peer:hex} from raft peer to learner'
         sign: membership_refused
         samples:
@@ -752,22 +752,24 @@ dialects:
             means: 'symptom Index:7 Commit:7 Text:"applying(7) is out of range [prevApplying(7), committed(7)]" Symptom:died What:log'
       - text: 'entry {index:int} conflict with committed entry [committed({commit:int})]'
         sign: died
+        raises: conflicts-with-committed
         trouble: corrupted
         what: log
         quote: true
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 entry 7 conflict with committed entry [committed(7)]'
-            means: 'symptom Index:7 Commit:7 Text:"entry 7 conflict with committed entry [committed(7)]" Symptom:died corrupted What:log'
+            means: 'symptom Index:7 Commit:7 Text:"entry 7 conflict with committed entry [committed(7)]" Symptom:died corrupted What:log Condition:conflicts-with-committed'
       - text: 'after({index:int}) is out of range [committed({commit:int})]'
         sign: died
+        raises: conflicts-with-committed
         trouble: corrupted
         what: log
         quote: true
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 after(7) is out of range [committed(7)]'
-            means: 'symptom Index:7 Commit:7 Text:"after(7) is out of range [committed(7)]" Symptom:died corrupted What:log'
+            means: 'symptom Index:7 Commit:7 Text:"after(7) is out of range [committed(7)]" Symptom:died corrupted What:log Condition:conflicts-with-committed'
       - text: '{self:hex} state.commit {commit:int} is out of range [{:int}, {last:int}]'
         sign: died
         what: log
@@ -803,20 +805,22 @@ dialects:
             means: 'symptom Index:6 Last:7 Text:"entries'' hi(7) is out of bound lastindex(7)" Symptom:died What:log'
       - text: 'compact {:int} is out of bound lastindex({:int})'
         sign: died
+        trouble: unclear
         what: log
         quote: true
         source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 compact 7 is out of bound lastindex(7)'
-            means: 'symptom Text:"compact 7 is out of bound lastindex(7)" Symptom:died What:log'
+            means: 'symptom Text:"compact 7 is out of bound lastindex(7)" Symptom:died unclear What:log'
       - text: 'snapshot {:int} is out of bound lastindex({:int})'
         sign: died
+        trouble: unclear
         what: log
         quote: true
         source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 snapshot 7 is out of bound lastindex(7)'
-            means: 'symptom Text:"snapshot 7 is out of bound lastindex(7)" Symptom:died What:log'
+            means: 'symptom Text:"snapshot 7 is out of bound lastindex(7)" Symptom:died unclear What:log'
       - text: 'entries[{:int}:{:int}) is unavailable from storage'
         sign: died
         trouble: corrupted
@@ -828,6 +832,7 @@ dialects:
             means: 'symptom Text:"entries[7:7) is unavailable from storage" Symptom:died corrupted What:log'
       - text: 'entries[{:int}:{:int}) from unstable log is out of bound'
         sign: died
+        raises: state-inconsistent
         trouble: corrupted
         what: log
         quote: true
@@ -868,20 +873,22 @@ dialects:
             means: 'symptom Text:"unexpected error getting uncommitted entries (EOF)" Symptom:died corrupted What:log'
       - text: 'invalid slice {:int} > '
         sign: died
+        trouble: unclear
         what: log
         quote: true
         source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 invalid slice 7 > 7'
-            means: 'symptom Text:"invalid slice 7 > 7" Symptom:died What:log'
+            means: 'symptom Text:"invalid slice 7 > 7" Symptom:died unclear What:log'
       - text: 'invalid unstable.slice {:int} > '
         sign: died
+        trouble: unclear
         what: log
         quote: true
         source: log_unstable.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 invalid unstable.slice 7 > 7'
-            means: 'symptom Text:"invalid unstable.slice 7 > 7" Symptom:died What:log'
+            means: 'symptom Text:"invalid unstable.slice 7 > 7" Symptom:died unclear What:log'
       - text: unexpected error getting unapplied entries
         sign: died
         trouble: corrupted
@@ -901,18 +908,19 @@ dialects:
             means: 'symptom Text:"error scanning unapplied entries [7, 7): EOF" Symptom:died corrupted What:log'
       - text: 'unable to restore config {}'
         sign: died
+        raises: state-inconsistent
         trouble: corrupted
         what: configuration
         quote: true
         unverified: true
       - text: empty entry was dropped
         sign: died
-        what: log
+        what: proposal
         quote: true
         source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 empty entry was dropped'
-            means: 'symptom Text:"empty entry was dropped" Symptom:died What:log'
+            means: 'symptom Text:"empty entry was dropped" Symptom:died What:proposal'
       - text: '{self:hex} stepped empty MsgProp'
         sign: died
         what: proposal

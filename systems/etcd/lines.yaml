@@ -352,6 +352,7 @@ dialects:
         unverified: true
       - text: unexpected committed entry index
         sign: died
+        raises: state-inconsistent
         trouble: corrupted
         what: log
         keys: {current-applied-index: applied, first-committed-entry-index: index}
@@ -359,9 +360,10 @@ dialects:
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"unexpected committed entry index","current-applied-index":7,"first-committed-entry-index":7}'
-            means: 'symptom Index:7 Applied:7 Text:"unexpected committed entry index" Symptom:died corrupted What:log'
+            means: 'symptom Index:7 Applied:7 Text:"unexpected committed entry index" Symptom:died corrupted What:log Condition:state-inconsistent'
       - text: unexpected leader snapshot from outdated index
         sign: died
+        raises: state-inconsistent
         trouble: corrupted
         what: snapshot
         keys: {current-applied-index: applied, incoming-leader-snapshot-index: index}
@@ -369,7 +371,7 @@ dialects:
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"unexpected leader snapshot from outdated index","current-snapshot-index":7,"current-applied-index":7,"incoming-leader-snapshot-index":7,"incoming-leader-snapshot-term":7}'
-            means: 'symptom Index:7 Applied:7 Text:"unexpected leader snapshot from outdated index" Symptom:died corrupted What:snapshot'
+            means: 'symptom Index:7 Applied:7 Text:"unexpected leader snapshot from outdated index" Symptom:died corrupted What:snapshot Condition:state-inconsistent'
       - text: 'consistent_index({applied:int}) is older than snapshot index ({index:int})'
         sign: died
         trouble: corrupted
@@ -434,27 +436,29 @@ dialects:
             means: 'symptom Text:"error validating peerURLs {ClusterID:1 Members:[] RemovedMemberIDs:[]}: unmatched member while checking PeerURLs (\"http://10.0.0.4:2380\" not in the list)" Symptom:died unclear What:initial cluster Condition:etcd/list-differs'
       - text: listener failed
         sign: died
-        what: listener
+        what: server
         source: server/etcdmain/etcd.go v3.6.14
         samples:
-          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:198","msg":"listener failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:listener'}
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:198","msg":"listener failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:server'}
       - text: failed to find local ID in cluster members
         sign: died
+        raises: not-in-own-list
         trouble: peer_removed
         what: members
         quote: true
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"failed to find local ID in cluster members","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
-            means: 'symptom Text:"failed to find local ID in cluster members" Symptom:died peer_removed Self:8e9e05c52164694d What:members'
+            means: 'symptom Text:"failed to find local ID in cluster members" Symptom:died peer_removed Self:8e9e05c52164694d What:members Condition:not-in-own-list'
       - text: two member with same name found
         sign: died
+        raises: name-conflict
         what: members
         quote: true
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"two member with same name found","name":"8e9e05c52164694d"}'
-            means: 'symptom Text:"two member with same name found" Symptom:died What:members'
+            means: 'symptom Text:"two member with same name found" Symptom:died What:members Condition:name-conflict'
       - text: 'invalid downgrade; server version is lower than determined cluster version'
         sign: died
         trouble: version_mismatch
@@ -667,14 +671,13 @@ dialects:
         note: A WAL file was purged while it was being listed, and the listing is retried.
         unverified: true
       - text: 'Cannot downgrade from {} to {}'
-        sign: request_failed
-        trouble: version_mismatch
+        sign: unknown_error
         what: downgrade
         source: server/etcdserver/version/monitor.go v3.6.14
         samples:
-          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"version/monitor.go:85","msg":"Cannot downgrade from cluster-version to downgrade-target"}', means: 'symptom Symptom:request_failed version_mismatch What:downgrade'}
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"version/monitor.go:85","msg":"Cannot downgrade from cluster-version to downgrade-target"}', means: 'symptom Symptom:unknown_error What:downgrade'}
       - text: failed to update storage version
-        sign: request_failed
+        sign: unknown_error
         what: version
         # A new member has no storage version before its first snapshot.
         cases: [{if: {error: '{}cannot detect storage schema version{}'}, sign: noise}]
@@ -2778,20 +2781,20 @@ dialects:
             means: 'symptom Symptom:died What:flags Condition:etcd/set-twice'
       - text: 'invalid datadir; both member and proxy directories exist'
         sign: died
-        what: flags
+        what: start
         quote: true
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdmain/etcd.go:440","msg":"invalid datadir; both member and proxy directories exist"}'
-            means: 'symptom Text:"invalid datadir; both member and proxy directories exist" Symptom:died What:flags'
+            means: 'symptom Text:"invalid datadir; both member and proxy directories exist" Symptom:died What:start'
       - text: '{}etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set'
         sign: died
-        what: flags
+        what: start
         quote: true
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2025-02-11T08:14:02.551Z","caller":"etcdmain/etcd.go:470","msg":"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set","arch":"arm"}'
-            means: 'symptom Text:"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set" Symptom:died What:flags'
+            means: 'symptom Text:"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set" Symptom:died What:start'
       - text: 'invalid downgrade; server version is not allowed to join'
         sign: died
         trouble: version_mismatch
@@ -3241,12 +3244,12 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1489","msg":"unable to set a member local address due to lack of suitable local addresses","advertise-peer-urls":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: file descriptor limit of etcd process is too low; please set higher
         sign: died
-        what: flags
+        what: start
         note: The open file limit leaves no descriptors for clients. Raise it, for example with LimitNOFILE under systemd.
         quote: true
         source: server/embed/etcd.go v3.6.14
         samples:
-          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:719","msg":"file descriptor limit of etcd process is too low; please set higher"}', means: 'symptom Text:"file descriptor limit of etcd process is too low; please set higher" Symptom:died What:flags'}
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:719","msg":"file descriptor limit of etcd process is too low; please set higher"}', means: 'symptom Text:"file descriptor limit of etcd process is too low; please set higher" Symptom:died What:start'}
       - text: closing client listener
         sign: unknown_error
         note: Startup failed, so the listeners that were already open are closed. The error gives the reason.
@@ -4981,18 +4984,20 @@ dialects:
         unverified: true
       - text: 'failed to find local ID {self:hex} in cluster {}'
         sign: died
+        raises: not-in-own-list
         trouble: peer_removed
         quote: true
         samples:
           - line: '2024-05-06 10:11:12.104182 C | etcdserver/membership: failed to find local ID 8e9e05c52164694d in cluster 8e9e05c52164694d'
-            means: 'symptom Text:"failed to find local ID 8e9e05c52164694d in cluster 8e9e05c52164694d" Symptom:died peer_removed Self:8e9e05c52164694d'
+            means: 'symptom Text:"failed to find local ID 8e9e05c52164694d in cluster 8e9e05c52164694d" Symptom:died peer_removed Self:8e9e05c52164694d Condition:not-in-own-list'
       - text: 'two members with the given name '
         sign: died
+        raises: name-conflict
         what: members
         quote: true
         samples:
           - line: '2024-05-06 10:11:12.104182 C | etcdserver/membership: two members with the given name "a" exist'
-            means: 'symptom Text:"two members with the given name \"a\" exist" Symptom:died What:members'
+            means: 'symptom Text:"two members with the given name \"a\" exist" Symptom:died What:members Condition:name-conflict'
       - text: 'member {self:hex} has already been bootstrapped'
         sign: died
         what: bootstrapped before

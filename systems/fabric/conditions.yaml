@@ -5,5 +5,5 @@ blocks-not-pulled:
   every: 0
   until: [leader]
   takes: [disk, tls]
-  says: "{Node} is behind a snapshot and cannot pull the missing blocks from the other orderers."
+  says: "{Node} failed to catch up with a snapshot, for which it must pull blocks from the other orderers."
   step: {says: "Check that {node} can reach the orderer endpoints in the channel configuration, and that they accept its certificate."}

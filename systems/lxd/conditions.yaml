@@ -3,11 +3,11 @@
 waits-for-leader:
   like: long-without-leader
   rank: 31
-  says: "{Node} {has|have} repeatedly asked for the database leader, and no member reports one."
+  says: "{Node} {has|have} repeatedly failed to connect to the database leader."
   step: &list-database
     says: Check that a majority of the database members are running and can reach each other.
     run: [sudo lxd cluster list-database]
-  unknown: Why there is no leader. The logs of the other members would show that.
+  unknown: Whether there is a leader. The logs of the other members would show that.
 start-without-leader:
   like: start-failed
   rank: 46

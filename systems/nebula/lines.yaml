@@ -113,6 +113,7 @@ dialects:
         unverified: true
       - text: '[Port: {}, Space: {space:int}, Part: {part:int}] Failed to commit logs'
         sign: died
+        trouble: unclear
         what: commit
         unverified: true
       - text: '[Port: {}, Space: {space:int}, Part: {part:int}] Partition has been stopped'

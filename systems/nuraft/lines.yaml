@@ -240,11 +240,12 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Information> RaftInstance: rollback logs: 90 - 80, commit idx req 7, quick 8, sm 9, num log entries 10, current count 11', means: 'symptom Index:90 Last:80 Symptom:log_conflict What:truncated from'}]
       - text: invalid snapshot, this usually means a bug from state machine implementation
         sign: died
+        trouble: unclear
         what: snapshot
         quote: true
         note: The snapshot that a follower needs is empty, so the leader exits.
         source: src/handle_snapshot_sync.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: invalid snapshot, this usually means a bug from state machine implementation, stop the system to prevent further errors', means: 'symptom Text:"invalid snapshot, this usually means a bug from state machine implementation, stop the system to prevent further errors" Symptom:died What:snapshot'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: invalid snapshot, this usually means a bug from state machine implementation, stop the system to prevent further errors', means: 'symptom Text:"invalid snapshot, this usually means a bug from state machine implementation, stop the system to prevent further errors" Symptom:died unclear What:snapshot'}]
       - text: 'system is running into fatal errors, failed to find a snapshot for peer {peer:int}'
         sign: died
         what: snapshot
@@ -1126,10 +1127,10 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: config at log idx 1 is not availabe, config log idx 7, prev log idx 8, committed idx 9', means: 'symptom Symptom:noise'}]
       - text: 'failed to compact logs at index {index:int} due to errors {err}'
         sign: storage_broken
-        what: snapshot
+        what: compaction
         note: The snapshot was not created, so the log is not compacted and keeps growing.
         source: src/handle_commit.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to compact logs at index 90 due to errors No space left on device', means: 'symptom Index:90 Text:"No space left on device" Symptom:storage_broken disk_full What:snapshot'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to compact logs at index 90 due to errors No space left on device', means: 'symptom Index:90 Text:"No space left on device" Symptom:storage_broken disk_full What:compaction'}]
       - text: 'failed to create a snapshot due to {err}'
         sign: storage_broken
         what: snapshot
@@ -1191,11 +1192,12 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: only 7 bytes could be read from snapshot while 8 bytes are expected, must be something wrong, exit.', means: 'symptom Text:"only 7 bytes could be read from snapshot while 8 bytes are expected, must be something wrong, exit." Symptom:died What:snapshot'}]
       - text: bad server role for applying a snapshot, exit for debugging
         sign: died
+        raises: exited
         what: snapshot
         quote: true
         note: A snapshot could not be read or installed, so the process exits.
         source: src/handle_snapshot_sync.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: bad server role for applying a snapshot, exit for debugging', means: 'symptom Text:"bad server role for applying a snapshot, exit for debugging" Symptom:died What:snapshot'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: bad server role for applying a snapshot, exit for debugging', means: 'symptom Text:"bad server role for applying a snapshot, exit for debugging" Symptom:died What:snapshot Condition:exited'}]
       - text: 'failed to handle snapshot installation due to error: {err}'
         sign: died
         what: snapshot
@@ -1204,11 +1206,12 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to handle snapshot installation due to error: No space left on device', means: 'symptom Text:"No space left on device" Symptom:died disk_full What:snapshot'}]
       - text: failed to handle snapshot installation due to system errors
         sign: died
+        trouble: unclear
         what: snapshot
         quote: true
         note: A snapshot could not be read or installed, so the process exits.
         source: src/handle_snapshot_sync.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to handle snapshot installation due to system errors', means: 'symptom Text:"failed to handle snapshot installation due to system errors" Symptom:died What:snapshot'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to handle snapshot installation due to system errors', means: 'symptom Text:"failed to handle snapshot installation due to system errors" Symptom:died unclear What:snapshot'}]
       - text: 'reading snapshot (idx {}, term {}, object {}) failed: '
         sign: unknown_error
         quote: true
@@ -1235,10 +1238,10 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: peer doesn''t accept the snapshot installation request, next log idx 7, but we can move forward', means: 'symptom Text:"peer doesn''t accept the snapshot installation request, next log idx 7, but we can move forward" Symptom:unknown_error'}]
       - text: failed to compact the log store after a snapshot is received
         sign: storage_broken
-        what: snapshot
+        what: compaction
         note: The log could not be compacted up to a received snapshot, so the leader sends it again.
         source: src/handle_snapshot_sync.cxx b053451
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to compact the log store after a snapshot is received, will ask the leader to retry', means: 'symptom Symptom:storage_broken What:snapshot'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to compact the log store after a snapshot is received, will ask the leader to retry', means: 'symptom Symptom:storage_broken What:compaction'}]
       - text: 'sending snapshot to joining server {peer:int} failed, retry with temp heartbeat'
         sign: snapshot_send_failed
         way: out

@@ -441,12 +441,13 @@ dialects:
             means: 'symptom Text:"ovsdb-server: ovsdb error: record 41 indicates server has left the cluster; it cannot be added back" Symptom:died peer_removed What:database'
       - text: '{}ovsdb error: server does not belong to cluster'
         sign: died
+        raises: not-in-own-list
         what: database
         trouble: peer_removed
         quote: true
         samples:
           - line: 'ovsdb-server: ovsdb error: server does not belong to cluster'
-            means: 'symptom Text:"ovsdb-server: ovsdb error: server does not belong to cluster" Symptom:died peer_removed What:database'
+            means: 'symptom Text:"ovsdb-server: ovsdb error: server does not belong to cluster" Symptom:died peer_removed What:database Condition:not-in-own-list'
       - text: '{}ovsdb error: {}: cannot identify file type'
         sign: died
         what: database

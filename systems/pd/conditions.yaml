@@ -12,7 +12,7 @@ cannot-lead:
   rank: 22
   needs: 2
   until: [ready]
-  says: "{Node} fails to become the PD leader. Without one, clients get no timestamps."
+  says: "{Node} fails to become the PD leader or the TSO primary. Without one, clients get no timestamps."
   step:
     says: Read the quoted error, and list the members and their health.
     run: ["pd-ctl -u http://PD:2379 member", "pd-ctl -u http://PD:2379 health"]

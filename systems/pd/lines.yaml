@@ -51,9 +51,9 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [join.go:98] ["read the join config meet error"] [error="open /data/pd: permission denied"]', means: 'symptom Text:"open /data/pd: permission denied" Symptom:died permission_denied What:start'}]
       - text: marshal pd leader meet error
         sign: died
-        what: start
+        raises: exited
         source: pkg/member/member.go v8.5.7
-        samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [member.go:346] ["marshal pd leader meet error"] [error="proto: required field not set"]', means: 'symptom Text:"proto: required field not set" Symptom:died corrupted What:start'}]
+        samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [member.go:346] ["marshal pd leader meet error"] [error="proto: required field not set"]', means: 'symptom Text:"proto: required field not set" Symptom:died corrupted What:server Condition:exited'}]
       - text: run server failed
         sign: died
         what: start

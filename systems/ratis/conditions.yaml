@@ -13,7 +13,7 @@ closed-after-pause:
 closed-after-error:
   like: error-state
   until: [started]
-  says: "{Node} closed a Raft group because its state machine threw an exception."
+  says: "{Node} closed a Raft group after an exception in the thread that updates its state machine."
   step:
     says: Read the exception after the quoted line, and fix its cause before you restart {node}.
 appender-failed:

@@ -11,3 +11,6 @@ not-reached-back:
   certainty: proven
   says: The new manager can reach the leader, but the leader cannot connect back to its advertised address.
   step: {says: "Check the --advertise-addr of the new manager, and that the leader can reach its port 2377."}
+start-timed-out:
+  like: requests-fail
+  says: The swarm component on {node} did not start in time.

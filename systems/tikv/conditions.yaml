@@ -11,7 +11,7 @@ pd-unreachable:
   costs_vote: false
   recurs: ""
   until: [ready]
-  says: "{Node} cannot connect to PD."
+  says: Connections or requests from {node} to PD fail.
   step:
     says: Check that PD is running and has a leader, and that {node} can reach its client port.
     run: ["pd-ctl -u http://PD:2379 member"]
@@ -52,7 +52,7 @@ other-pd:
 region-check-failed:
   like: storage-suspected
   rank: 50
-  says: "{Node} exited because its state for a region is inconsistent. The cause is a TiKV bug, or writes that its disk lost."
+  says: "{Node} exited on a failed internal check of a region. Possible causes are a TiKV bug, or writes that its disk lost."
   step:
     says: Check that the region in the quoted line has a leader on another store, and back up the data directory of {node} before you change anything.
     run: ["pd-ctl -u http://PD:2379 region REGION_ID"]

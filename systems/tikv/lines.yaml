@@ -289,6 +289,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:1730] ["fail to send 7 peer message for recovery"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: force report store heartbeat failed
         sign: link_down
+        raises: tikv/pd-unreachable
         way: out
         what: PD
         unverified: true
@@ -675,6 +676,7 @@ dialects:
         unverified: true
       - text: 'cluster ID mismatch, local {} != remote {}'
         sign: died
+        raises: tikv/other-pd
         trouble: cluster_mismatch
         quote: true
         unverified: true
@@ -3101,11 +3103,11 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:772] ["snap_io_max_bytes_per_sec > i64::max_value"]', means: 'symptom Text:"snap_io_max_bytes_per_sec > i64::max_value" Symptom:died What:flags'}]
       - text: 'failed to create security manager: '
         sign: died
-        what: flags
+        what: start
         hook: readLastWords
         applies: {level: fatal}
         source: components/server/src/server.rs v8.5.7
-        samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:339] ["failed to create security manager: the value must be greater than 0"]', means: 'symptom Text:"failed to create security manager: the value must be greater than 0" Symptom:died What:flags'}]
+        samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:339] ["failed to create security manager: the value must be greater than 0"]', means: 'symptom Text:"failed to create security manager: the value must be greater than 0" Symptom:died What:start'}]
       - text: 'failed to create lock at {}: '
         sign: died
         what: start

@@ -15,6 +15,7 @@
 //	in_storage    the same, when a write to Raft's storage fails with it
 //	family        the row's cause, says, step and similar keys override those of a condition that takes this family
 //	says_of_request  replaces says, unless the error has one of the words of about_connecting
+//	says_if_implied  replaces says, if a rule gives the class to a line that has none of its words
 //	rank          from 75, the error identifies the fault by itself
 //	advice        the first step of a condition that follows this class
 //	proves        one line proves that the peer is unreachable

@@ -37,6 +37,7 @@ type Class struct {
 	Proves          bool   `yaml:"proves"`          // one such error proves that a peer is unreachable
 	Majority        string `yaml:"majority"`        // the cause if it affects a majority of the voters
 	SaysOfRequest   string `yaml:"says_of_request"` // replaces Says unless the error is that of an attempt to connect
+	SaysIfImplied   string `yaml:"says_if_implied"` // replaces Says if a rule sets the class, and the text does not state it
 	systems.Meaning `yaml:",inline"`
 }
 
@@ -44,6 +45,9 @@ type Class struct {
 func (c *Class) SentenceFor(text string) string {
 	if c.SaysOfRequest != "" && load().connecting.find(text) < 0 {
 		return c.SaysOfRequest
+	}
+	if c.SaysIfImplied != "" && Trouble(text).String() != c.Name {
+		return c.SaysIfImplied
 	}
 	return c.Says
 }

@@ -16,6 +16,9 @@
 - {sign: died, what: [flags], raises: [bad-config, exited]}
 - {sign: died, what: [initial cluster, members], raises: [members-differ, exited]}
 - {sign: died, what: [disk], raises: [slow-disk, exited]}
+# Opening the storage may also open the Raft port or dial a peer. Those errors are not about the data.
+- {sign: died, what: [wal, storage, database, snapshot, log, commit, block, recovery], raises: [exited],
+   trouble: [port_in_use, address_not_local, refused, reset, no_route, name_unknown, tls_expired, tls_authority, tls_host, tls_other]}
 # A rule that accepts any error does not show that the data is damaged. Only the error can.
 - {sign: died, what: [wal, storage, database, snapshot, log, commit, block, recovery], trouble: [unclear, timed_out, too_large, file_missing],
    raises: [storage-suspected, exited]}
@@ -31,7 +34,8 @@
 # Storage.
 - {sign: storage_broken, trouble: [corrupted], raises: [data-damaged]}
 - {sign: storage_broken, trouble: [version_mismatch], raises: [wrong-version]}
-- {sign: storage_broken, what: [snapshot, compaction], raises: [snapshot-not-saved]}
+- {sign: storage_broken, what: [snapshot], raises: [snapshot-not-saved]}
+- {sign: storage_broken, what: [compaction], raises: [compaction-fails]}
 - {sign: storage_broken, raises: [storage-error]}
 - {sign: entries_lost, when: lacks-acknowledged-entries, raises: [log-lost]}
 - {sign: entries_lost, when: lacks-leaders-commit, raises: [log-too-short]}
@@ -100,11 +104,17 @@
 - {sign: [link_down, contact_lost], what: [gossip], raises: [gossip-lost]}
 - {sign: link_down, what: [client], raises: [client-cannot-connect]}
 - {sign: [link_down, send_dropped], trouble: [address_unknown], raises: [no-address]}
-- {sign: link_down, what: [vote], trouble: [unclear, too_large], raises: [calls-fail], until: [leader]}
+# These errors may come from a peer that was reached.
+- {sign: link_down, what: [vote], raises: [calls-fail], until: [leader],
+   trouble: &reached [unclear, too_large, corrupted, buffer_full, permission_denied, not_authorized, no_leader, sealed, disk_full, disk_broken]}
 - {sign: link_down, what: [vote], raises: [peer-unreachable], until: [leader]}
 - {sign: link_down, what: [probe], raises: [peer-unreachable], lags: 6}
 - {sign: link_down, trouble: [closed, reset], raises: [link-broke]}
-- {sign: link_down, trouble: [unclear, too_large], raises: [calls-fail]}
+# An error in what arrives says nothing about what the node sends. A route carries both directions.
+- {sign: link_down, trouble: [unclear, too_large, corrupted], when: is-inbound, raises: [exchange-fails]}
+- {sign: link_down, what: [snapshot], when: is-inbound, raises: [exchange-fails]}
+- {sign: link_down, what: [route], trouble: [unclear, buffer_full, permission_denied], raises: [exchange-fails]}
+- {sign: link_down, trouble: *reached, raises: [calls-fail]}
 - {sign: link_down, raises: [peer-unreachable]}
 - {sign: contact_lost, when: loses-connection, raises: [connection-lost]}
 - {sign: [contact_lost, link_slow], raises: [peer-slow]}

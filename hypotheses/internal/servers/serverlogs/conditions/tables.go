@@ -57,6 +57,7 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	"is-fatal": func(_ *history.History, f *history.Fact) bool {
 		return f.Symptom != nil && f.Symptom.Level == model.Fatal
 	},
+	"is-inbound":      func(_ *history.History, f *history.Fact) bool { return f.Way() == model.Inbound },
 	"names-follower":  func(_ *history.History, f *history.Fact) bool { return f.IsAboutPeer() && !f.IsOwnRefusal() },
 	"follows-nobody":  func(_ *history.History, f *history.Fact) bool { return f.View == history.NoView },
 	"knows-no-leader": func(_ *history.History, f *history.Fact) bool { return f.View == history.Leaderless },
