@@ -45,6 +45,7 @@ code. "raftdiag explain logging" has all statements.
 With a mapping in --format-file, it shows what each rule has read, and how far each
 pattern that fails has matched. A mapping that matches nothing is a mistake.
 
+LOGGING OK is about the logging alone: analyze says whether the cluster works.
 A faulty cluster can look like wrong logging. Where either may be the cause, check
 says both. It also says if analyze finds a fault. For a cluster that has never
 worked, it checks the statements that the run reaches.

@@ -45,10 +45,10 @@ func groupCommands(cmd *cobra.Command) []commandGroup {
 	}
 
 	groups := []commandGroup{
-		take("Diagnose", "analyze", "run", "stress", "watch", "check", "explain"),
-		take("Investigate", "timeline", "digest", "diff", "events", "formats", "mcp"),
+		take("Main", "analyze", "timeline", "check", "run", "stress", "demo", "explain"),
+		take("Investigate", "watch", "digest", "diff", "events", "formats", "mcp"),
 		take("Collect", "collect", "kube", "data"),
-		take("Lab", "demo", "cluster", "grade"),
+		take("Lab", "cluster", "grade"),
 		take("Scale", "scan", "judge", "merge"),
 	}
 	return append(groups, commandGroup{"Other", rest})
@@ -90,13 +90,9 @@ func writeShortHelp(w io.Writer, cmd *cobra.Command) {
 	for _, g := range groupCommands(cmd) {
 		if cmd.HasParent() {
 			list.WriteString(listCommands(g))
-			continue
+		} else {
+			list.WriteString(nameCommands(g))
 		}
-		var names []string
-		for _, c := range g.commands {
-			names = append(names, c.Name())
-		}
-		list.WriteString(wrapText(strings.Join(names, ", "), fmt.Sprintf("  %-13s", g.title)))
 	}
 
 	writeSection(w, "Commands", list.String())
@@ -123,8 +119,14 @@ func writeLongHelp(w io.Writer, cmd *cobra.Command) {
 	}
 
 	writeSection(w, "Usage", usageLines(cmd))
-	for _, g := range groupCommands(cmd) {
-		writeSection(w, g.title+" commands", listCommands(g))
+	if groups := groupCommands(cmd); len(groups) > 0 {
+		writeSection(w, groups[0].title+" commands", listCommands(groups[0]))
+
+		var others strings.Builder
+		for _, g := range groups[1:] {
+			others.WriteString(nameCommands(g))
+		}
+		writeSection(w, "More commands", others.String())
 	}
 
 	writeSection(w, "Flags", cmd.LocalFlags().FlagUsagesWrapped(helpWidth))
@@ -154,6 +156,15 @@ func listCommands(g commandGroup) string {
 		b.WriteString(wrapText(c.Short, fmt.Sprintf("  %-12s", c.Name())))
 	}
 	return b.String()
+}
+
+// nameCommands returns one row with the title of a group and the names of its commands.
+func nameCommands(g commandGroup) string {
+	var names []string
+	for _, c := range g.commands {
+		names = append(names, c.Name())
+	}
+	return wrapText(strings.Join(names, ", "), fmt.Sprintf("  %-13s", g.title))
 }
 
 // selectFlags returns the named flags of cmd in that order. Without names it returns all but --help.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -42,7 +43,9 @@ func TestHelpFitsTheTerminal(t *testing.T) {
 			}
 		})
 		for _, sub := range cmd.Commands() {
-			if !sub.Hidden && !strings.Contains(help["--help"], "\n  "+sub.Name()+" ") {
+			// A command has a row of its own, or is in the row of its group.
+			isListed := regexp.MustCompile(`(?m)^  (` + sub.Name() + ` |[A-Z]\w+ +(\w+, )*` + sub.Name() + `(,|$))`)
+			if !sub.Hidden && !isListed.MatchString(help["--help"]) {
 				t.Errorf("%s --help does not list %s", cmd.CommandPath(), sub.Name())
 			}
 			check(sub)

@@ -81,6 +81,9 @@ func parseOutputs(specs, names []string) ([]output, error) {
 	for _, spec := range specs {
 		name, path, hasPath := strings.Cut(spec, "=")
 		if !slices.Contains(names, name) {
+			if meant := findMeantOutput(spec, names); meant != "" {
+				return nil, exit.Usagef("-o %s: unknown format (hint: did you mean -o %s?)", spec, meant)
+			}
 			hint := cmp.Or(didYouMean(name, names), " (hint: choose from "+strings.Join(names, ", ")+")")
 			return nil, exit.Usagef("-o %s: unknown format%s", spec, hint)
 		}

@@ -23,24 +23,21 @@ func newRoot() *cobra.Command {
 		Short: "Diagnose a stuck Raft cluster from its logs",
 		Long: `raftdiag finds out why a Raft cluster is stuck. Pipe in the structured logs of all nodes, or
 pass their files. It follows the stuck entry, and reports where it stops, the log lines that
-show it, and the next step (see "raftdiag explain logging"). In CI, -o writes a post-mortem.
-
-For a failing test in Go or Rust, "raftdiag run --trace" also finds the line of code. Tests on
-etcd's raft, hashicorp/raft and raft-rs need no edits; a Raft of your own may.
-
-raftdiag also reads the default logs of etcd, Consul, Kafka, NATS and other servers (see
-"raftdiag explain limits").
+show it, and the next step. It also reads the default logs of etcd, Consul, Kafka, NATS and
+other servers (see "raftdiag explain limits"). For a test in Go or Rust that logs nothing,
+use "raftdiag run --trace".
 
 Without a command, raftdiag runs analyze. If an INPUT has the name of a command, write
 it as a path, such as ./data.`,
-		Example: `  ./my-cluster 2>&1 | raftdiag -
+		Example: `  raftdiag demo
+  ./my-cluster 2>&1 | raftdiag -
   raftdiag analyze node1.log node2.log node3.log
+  raftdiag explain logging go
+  raftdiag check node*.log
   raftdiag -o markdown=post-mortem.md logs/
-  raftdiag demo no-response
-  raftdiag run --trace -- go test ./...
+  raftdiag run -- go test -v ./...
   raftdiag run --trace -- cargo test
-  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag -
-  raftdiag explain H3`,
+  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag -`,
 		Version:       versionString(),
 		Args:          cobra.ArbitraryArgs,
 		SilenceUsage:  true,
@@ -52,9 +49,7 @@ it as a path, such as ./data.`,
 
 	root.SetHelpFunc(printHelp)
 	root.SetVersionTemplate("raftdiag {{.Version}}\n")
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		return exit.Usagef("%w (hint: %s --help)", err, cmd.CommandPath())
-	})
+	root.SetFlagErrorFunc(explainFlagError)
 
 	root.AddCommand(
 		newAnalyze(),

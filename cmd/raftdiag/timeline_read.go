@@ -244,6 +244,9 @@ func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names model.Nod
 		if len(known) > 0 {
 			hint = "choose from " + phrase.SomeNodes(known, "")
 		}
+		if meant := findMeantWindow(node, node == x.from); meant != "" {
+			hint = "--from and --to take nodes; did you mean " + meant + "?"
+		}
 		err := exit.Usagef("there is no node %s in these logs (hint: %s)", report.Safe(node), report.Safe(hint))
 
 		// Scripts rely on an empty list for an ID that sent nothing.

@@ -55,7 +55,7 @@ func (c *Collector) Read(ctx context.Context, paths []string, o diagnose.Options
 // Check applies the rules, once all events are collected. read must still be open.
 func (c *Collector) Check(read *parser.Result) *Result {
 	in := c.join(read)
-	r := &Result{Groups: len(in.groups), Nodes: in.countByNode(), Guessed: []string{}, Mistakes: []Finding{}, Hints: []Finding{},
+	r := &Result{Groups: in.countGroups(), Nodes: in.countByNode(), Guessed: []string{}, Mistakes: []Finding{}, Hints: []Finding{},
 		Implied: in.implied, Missing: in.findMissing(), Run: in.summariseRun(), WithoutStatements: in.listWithoutStatements()}
 
 	var all tally

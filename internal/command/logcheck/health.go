@@ -35,7 +35,7 @@ func (r *Run) describeFault() string {
 	if label == "" {
 		return ""
 	}
-	return "As logged, this is not a healthy run: raftdiag analyze says " + label + "."
+	return "This is not a healthy run: raftdiag analyze says " + label + "."
 }
 
 // hasNeverWorked reports whether the cluster is down, and no line shows a commit.

@@ -73,6 +73,14 @@ func (c *Collector) join(read *parser.Result) *logs {
 	return in
 }
 
+// countGroups leaves out the lines that name no group, unless there are no others. They concern the whole node, as its shutdown does.
+func (in *logs) countGroups() int {
+	if len(in.groups) > 1 && in.groups[0].name == "" && len(in.groups[0].talkers) == 0 {
+		return len(in.groups) - 1
+	}
+	return len(in.groups)
+}
+
 // listWithoutStatements returns the inputs without a statement, if a peer or a voter logs none. Otherwise they are of other programs.
 func (in *logs) listWithoutStatements() (sources []string) {
 	hasSilentMember := func(g *group) bool {

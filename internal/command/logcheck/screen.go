@@ -189,7 +189,8 @@ func (r *Result) writeHeadline(p *page) {
 		subject = "mapping"
 	}
 
-	t, label, text := good, "OK", "No "+subject+" mistakes in "+read+"."
+	// A bare OK would read as the state of the cluster, as it is on the screen of analyze.
+	t, label, text := good, strings.ToUpper(subject)+" OK", "No mistakes in "+read+"."
 	switch n := len(r.Mistakes); {
 	case n > 0:
 		t, label, text = bad, "FAIL", phrase.CountOf(n, "mistake")+" in the "+subject

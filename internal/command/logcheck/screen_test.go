@@ -33,7 +33,7 @@ func TestScreenFits(t *testing.T) {
 		run  *run
 		says []string
 	}{
-		"healthy": {sized(5), []string{"OK  No logging mistakes", "Can decide H1", "Not seen  proposal failed"}},
+		"healthy": {sized(5), []string{"LOGGING OK  No mistakes", "Can decide H1", "Not seen  proposal failed"}},
 		"one end": {sized(5).drop(receipts), []string{"Hint: Only one end", "healthy run", `slog.Info("received message"`, "explain logging go"}},
 		"in Java": {sized(3).drop(progress).printedAs(log4j),
 			[]string{`H4 and H5 may stay undecided without "progress"`, "explain logging java"}},

@@ -38,9 +38,9 @@ func TestCheck(t *testing.T) {
 	late := arguments{"since": "10:00:05"}
 
 	c := connect(t, Options{Folders: []string{dir}})
-	c.want("check", nil, "^OK ", "in 2 groups", `slog.Info\("proposing"`)
+	c.want("check", nil, "^LOGGING OK ", "in 2 groups", `slog.Info\("proposing"`)
 	c.want("check", late, "^FAIL ", `^Mistake: .*10\.9\.8\.1:7000 logs "sending message" for AppendEntries twice`, `cluster.log:\d+ `, "^  Fix: ")
-	c.want("check", arguments{"since": "10:00:05", "group": "once"}, "^OK ")
+	c.want("check", arguments{"since": "10:00:05", "group": "once"}, "^LOGGING OK ")
 	c.wantError("check", arguments{"group": "absent"}, "not found in the logs")
 
 	connect(t, Options{Folders: []string{dir}, Redactor: redact.New("key")}).want("check", late, "^FAIL ", `!10\.9\.8`)
