@@ -25,7 +25,7 @@ type Event struct {
 	// same source, writer and group come from one node, unless the stream is merged.
 	Writer string
 
-	Message  // of Sent, HandedOver, SendFailed, Received, StepFailed; Term, Index and Commit also of other kinds
+	Message  // of Created, Sent, HandedOver, SendFailed, Received, Stepped, StepFailed; Term, Index and Commit also of other kinds
 	Progress // of ProgressRow; Peer also of SendFailed, HandedOver and Misconfigured
 
 	Role    Role
@@ -216,7 +216,7 @@ func (e *Event) String() string {
 	var w words
 	w.add(e.Kind.String())
 	switch e.Kind {
-	case Sent, HandedOver, SendFailed, Received, StepFailed:
+	case Created, Sent, HandedOver, SendFailed, Received, Stepped, StepFailed:
 		e.message(&w)
 		if e.Has(HasPeer) {
 			w.add("Peer:" + e.Peer.String())
@@ -319,6 +319,8 @@ const (
 	SnapshotRestoring
 	SnapshotReported
 	Called
+	Created
+	Stepped
 	numKinds
 )
 
@@ -406,7 +408,10 @@ var kindTable = [numKinds]KindInfo{
 			"after the text judged, the group is checked only for safety"},
 	Untraced: {Untraced, "untraced", HasText,
 		"the tracer's self-check failed; text is the word of covers that the whole trace is unreliable about"},
-	Called: {Called, "call", 0, "the program called its Raft library; the key call has the operation and its results"},
+	Created: {Created, "created", messageFields,
+		"a Ready has this message, in a log whose sent events are the hand-overs to the transport"},
+	Stepped: {Stepped, "stepped", messageFields, "the program passed this message to its library, which returned no error"},
+	Called:  {Called, "call", 0, "the program called its Raft library; the key call has the operation and its results"},
 }
 
 var kindByName = func() map[string]Kind {

@@ -512,6 +512,9 @@ type Episode struct {
 	// error says more.
 	Explanation *Explanation `json:"explanation,omitempty"`
 
+	// Stretch is the code in which its messages end; absent unless it lasts, and the program logs the documented statements.
+	Stretch *Stretch `json:"stretch,omitempty"`
+
 	// ToDecide is what would name the failure point; absent if it is confirmed, or if the episode cost nothing.
 	ToDecide *Question `json:"to_decide,omitempty"`
 }

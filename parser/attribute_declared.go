@@ -1,6 +1,8 @@
 package parser
 
 import (
+	"cmp"
+
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -58,6 +60,11 @@ func (r *resolver) addDeclared(it *item.Item, at int64) {
 
 	r.stated.facts |= item.StatedBy(e, shape.IsOfLibrary)
 	r.src.recordStats.IsStated = r.reading.IsStated()
+	if shape.Text == stage.Created.Text || shape.Text == stage.Stepped.Text {
+		r.addMessageAtLibrary(w, it)
+		return
+	}
+
 	r.hasSends = r.hasSends || e.Has(model.HasType) && e.Kind != model.Received
 	if shape.IsMessage {
 		r.addDeclaredMessage(w, it)
@@ -92,6 +99,20 @@ func (r *resolver) addDeclaredMessage(w *writer, it *item.Item) {
 		r.src.recordStats.addMessage(it)
 	}
 	r.emitDeclared(w, it)
+}
+
+// addMessageAtLibrary emits a message that the library has created or has been given, unless it is one of the library's own, such as
+// MsgStorageAppend, or the leader's acknowledgement to itself.
+func (r *resolver) addMessageAtLibrary(w *writer, it *item.Item) {
+	e := &it.Event
+	if e.Kind == model.StepFailed && e.Node != 0 {
+		e.To, e.Set = cmp.Or(e.To, e.Node), e.Set|model.HasTo
+	}
+	setOwnEnd(e)
+
+	if isOwn := !e.Type.IsNetwork() || markStorageThreads(it) || e.From == e.To; !isOwn {
+		r.emitDeclared(w, it)
+	}
 }
 
 func (r *resolver) addDeclaredFact(w *writer, it *item.Item) {

@@ -162,9 +162,9 @@ func (r *resolver) setDirection(w *writer, it *item.Item) {
 func setOwnEnd(e *model.Event) {
 	switch {
 	case e.Node == 0:
-	case e.Kind == model.Sent && !e.Has(model.HasFrom):
+	case (e.Kind == model.Sent || e.Kind == model.Created) && !e.Has(model.HasFrom):
 		e.From, e.Set = e.Node, e.Set|model.HasFrom
-	case e.Kind == model.Received && !e.Has(model.HasTo):
+	case (e.Kind == model.Received || e.Kind == model.Stepped) && !e.Has(model.HasTo):
 		e.To, e.Set = e.Node, e.Set|model.HasTo
 	}
 }
@@ -253,7 +253,10 @@ func (r *resolver) noteLeader(e *model.Event) {
 
 // dialectOf returns the format under which an item is counted. A whole raftpb.Message identifies its library.
 func dialectOf(it *item.Item) dialect.ID {
-	if it.Shape.IsWhole {
+	switch {
+	case it.Shape.IsOfRaftRs:
+		return dialect.RaftRs
+	case it.Shape.IsWhole:
 		return dialect.Describe
 	}
 	return it.Dialect

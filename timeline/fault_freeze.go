@@ -194,7 +194,7 @@ func (l *Lane) hearsTerm(term model.Term, i, j int) bool {
 
 // idleLoops calls see, in order, for each range in which the loop does no work despite a proposal or a pending Ready.
 func (l *Lane) idleLoops(see func(Freeze)) {
-	const takes = 1<<model.Ready | 1<<model.Sent | 1<<model.HardStateSaved | 1<<model.Appended |
+	const takes = 1<<model.Ready | 1<<model.Created | 1<<model.Sent | 1<<model.HardStateSaved | 1<<model.Appended |
 		1<<model.RoleChanged | 1<<model.Committed | 1<<model.EntryCommitted
 	taken := uint64(takes)
 	if l.kinds[model.Ready]+l.kinds[model.Sent] == 0 { // the loop logs only its state

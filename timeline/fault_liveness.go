@@ -233,7 +233,7 @@ type Hang struct {
 }
 
 // loopKinds are the kinds of events that show a Raft loop at work.
-var loopKinds = [...]model.Kind{model.State, model.Ready, model.LogRow, model.Sent, model.HandedOver,
+var loopKinds = [...]model.Kind{model.State, model.Ready, model.LogRow, model.Created, model.Sent, model.HandedOver,
 	model.Appended, model.HardStateSaved, model.Committed, model.EntryCommitted, model.Applied, model.Booted}
 
 // Hang reports whether the lane ends with a hang. A leader must send heartbeats and any other voter must respond or

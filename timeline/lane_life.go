@@ -14,6 +14,11 @@ func (l *Lane) findResets() []int {
 		if after.Opened == "file" {
 			continue
 		}
+
+		// A program may create its node for the first message that arrives, which is then no line of an earlier run.
+		if k == 1 && l.hasOnlyReceipts(before) {
+			continue
+		}
 		oldTerm, oldLast := l.highestTermAndIndex(before)
 		newTerm, newLast, ok := l.initialTermAndIndex(after)
 		startsEmpty := ok && newTerm <= 1 && newLast <= 1
@@ -26,6 +31,15 @@ func (l *Lane) findResets() []int {
 		return l.runStarts
 	}
 	return at
+}
+
+func (l *Lane) hasOnlyReceipts(inc Incarnation) bool {
+	for i := inc.Begin; i < inc.End; i++ {
+		if l.rec(i).kind != model.Received {
+			return false
+		}
+	}
+	return true
 }
 
 // highestTermAndIndex returns the highest term and log index that an incarnation logs.

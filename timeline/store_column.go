@@ -150,7 +150,7 @@ func (f *sourceFeed) pack(r *record, e *model.Event) bool {
 
 	ok1, ok2 := true, true
 	switch e.Kind {
-	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed:
+	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed, model.Created, model.Stepped:
 		from, to := e.From, e.To
 		if e.Has(model.HasPeer) {
 			if from != 0 && to != 0 && to != e.Peer {
@@ -280,7 +280,7 @@ func unpack(r *record, e *model.Event, nodes []model.NodeID, texts []string) {
 	e.Type, e.Reject = r.mtype, r.isReject()
 	from, to := nodes[r.from], nodes[r.to]
 	switch r.kind {
-	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed:
+	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed, model.Created, model.Stepped:
 		if e.Has(model.HasPeer) {
 			e.Peer = from
 		} else {

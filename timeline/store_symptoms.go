@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -44,6 +45,12 @@ type Sighting struct {
 	// Recurrences counts how often the symptom returned after a recovery within the run. It is 0 unless the run aggregates
 	// flapping in a long log.
 	Recurrences int
+}
+
+// HasHexID reports whether the line calls its own node by this ID, in hexadecimal as etcd's raft does. In a merged log, the speaker has
+// no node.
+func (s *Sighting) HasHexID(n model.NodeID) bool {
+	return s.Symptom != nil && slices.Contains(s.Symptom.Self, strconv.FormatUint(uint64(n), 16))
 }
 
 // A Span is a period in which a log was never silent for more than half a second.

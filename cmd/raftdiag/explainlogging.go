@@ -36,12 +36,16 @@ type libraryGuide struct {
 }
 
 var libraryGuides = []libraryGuide{
-	{"etcd-raft", "etcd's raft", etcdGuide},
-	{"hashicorp-raft", "hashicorp/raft", func() string { return goGuideFor("github.com/hashicorp/raft") }},
-	{"raft-rs", "raft-rs", func() string { return docs.RaftRS }},
-	{"openraft", "openraft", func() string { return "# Logging from an application on openraft\n\n" + openraftGuide }},
-	{"rafttrace", "our Go module", func() string { return goGuide }},
+	{"etcd-raft", "etcd's raft", func() string { return loggingFile("etcd.md") }},
+	{"hashicorp-raft", "hashicorp/raft", func() string { return afterTracing(goGuideFor("github.com/hashicorp/raft")) }},
+	{"raft-rs", "raft-rs", func() string { return loggingFile("raft-rs.md") }},
+	{"raft-rs-module", "raft-rs, with a module", func() string { return afterTracing(docs.RaftRS) }},
+	{"openraft", "openraft", func() string { return afterTracing("# Logging from an application on openraft\n\n" + openraftGuide) }},
+	{"rafttrace", "our Go module", func() string { return afterTracing(goGuide) }},
 }
+
+// afterTracing puts the ways that need fewer edits before a guide.
+func afterTracing(guide string) string { return traceGuide + "\n" + guide }
 
 const openraftGuide = "Run it with RUST_LOG=openraft=debug, and pass the logs of all nodes to analyze."
 
@@ -123,7 +127,6 @@ func (p *page) loggingIn(arg string) error {
 	topic := loggingTopic(arg)
 	for _, g := range libraryGuides {
 		if g.name == topic {
-			p.line(traceGuide)
 			p.line(strings.TrimSpace(g.text()))
 			return nil
 		}

@@ -26,6 +26,10 @@ func TestLanguageGuides(t *testing.T) {
 	for _, language := range snippet.Languages {
 		text := languageGuide(language)
 		for _, s := range stage.All {
+			if s.Level == stage.OnLibrary { // see TestLibraryGuides
+				continue
+			}
+
 			types := []*stage.Type{nil}
 			if s.IsMessage() {
 				types = stage.Types
@@ -51,6 +55,29 @@ func TestLanguageGuides(t *testing.T) {
 	for name := range typeNotes {
 		if !slices.ContainsFunc(stage.Types, func(t *stage.Type) bool { return t.Name == name }) {
 			t.Errorf("%s has a note, and is no type of message", name)
+		}
+	}
+}
+
+// A library's guide has every statement that locates a stall, in one block of code. .ci/loggers runs that.
+func TestLibraryGuides(t *testing.T) {
+	const mostRows = 45 // a terminal of full height
+
+	for _, name := range []string{"etcd.md", "raft-rs.md"} {
+		parts := strings.Split(loggingFile(name), "```")
+		if len(parts) != 3 || strings.Count(parts[1], "\n") > mostRows {
+			t.Fatalf("%s has no single block of at most %d rows", name, mostRows)
+		}
+
+		for _, s := range stage.All {
+			if s.Level != stage.Why && !strings.Contains(parts[1], `"`+s.Text) {
+				t.Errorf("%s lacks %q", name, s.Text)
+			}
+		}
+		for line := range strings.SplitSeq(loggingFile(name), "\n") {
+			if len(line) > 80 {
+				t.Errorf("%s has a line of %d columns: %s", name, len(line), line)
+			}
 		}
 	}
 }

@@ -10,8 +10,9 @@ import (
 
 // levelTitles says what each level of statements is for.
 var levelTitles = map[stage.Level]string{
-	stage.Where: "Level 1: where writes stop (H1 to H5)",
-	stage.Why:   "Level 2: why they stop",
+	stage.Where:     "Level 1: where writes stop (H1 to H5)",
+	stage.Why:       "Level 2: why they stop",
+	stage.OnLibrary: "Optional, on etcd's raft and raft-rs: the library or the program",
 }
 
 // statementNotes has what an author must know about a statement's values, beyond their keys.
@@ -117,29 +118,7 @@ func languageGuide(language string) string {
 	g.text("", "If a process runs several groups, add group to every statement, with the same value on all members of a group:")
 	g.code(func() { g.line(snippet.CodeWithGroup(language, stage.Committed, nil)) })
 
-	if language == "go" {
-		g.line(etcdGuide())
-	}
-
 	g.WriteString(loggingFile("check.md"))
-	return g.String()
-}
-
-// etcdGuide returns the statements for a program on etcd's raft.
-func etcdGuide() string {
-	g := newGuide("go")
-	g.line("# Statements on etcd's raft\n")
-	g.text("", "Log each raftpb.Message m under the key raft, in place of peer, type and the other keys of a message. "+
-		"id is Config.ID, as a number. Logging m itself works too, but puts the entries' data in your logs.")
-	g.code(func() {
-		g.line(`noData := func([]byte) string { return "" }`)
-		g.comment("For each of Ready.Messages, where it enters the transport.")
-		g.line(snippet.Etcd(stage.Sending))
-		g.comment("Where the transport delivers it, before Step.")
-		g.line(snippet.Etcd(stage.Received))
-	})
-
-	g.WriteString(loggingFile("etcd.md"))
 	return g.String()
 }
 

@@ -24,8 +24,8 @@ func newRoot() *cobra.Command {
 		Long: `raftdiag finds out why a Raft cluster is stuck. Pipe in the structured logs of all nodes, or
 pass their files. It follows the stuck entry, and reports where it stops, the log lines that
 show it, and the next step. It also reads the default logs of etcd, Consul, Kafka, NATS and
-other servers (see "raftdiag explain limits"). For a test in Go or Rust that logs nothing,
-use "raftdiag run --trace".
+other servers (see "raftdiag explain limits"). "raftdiag run --trace" diagnoses a test in Go or Rust that logs
+nothing.
 
 Without a command, raftdiag runs analyze. If an INPUT has the name of a command, write
 it as a path, such as ./data.`,

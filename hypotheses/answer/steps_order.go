@@ -12,7 +12,7 @@ import (
 // listSteps returns the steps of an answer. Every answer but an all-clear has a first one that destroys nothing, unless the cause is
 // proven and a better copy exists.
 func listSteps(g *model.Group, found *model.Findings, at Location) []model.AnswerStep {
-	steps := guardLosses(g, found, chooseSteps(g, found))
+	steps := guardLosses(g, found, withStretch(g, found, at, chooseSteps(g, found)))
 
 	// A guessed cause or a misread line may be wrong, and a cluster whose errors have stopped may have recovered.
 	if found.Certainty() == model.Possible || found.Support.IsHeuristic || hasCeased(found.Symptom) {
@@ -77,7 +77,8 @@ func readingStep(g *model.Group, found *model.Findings) model.AnswerStep {
 func askToExplain(g *model.Group, found *model.Findings) string {
 	e := deref(StallOf(found, g))
 	missing := deref(e.Explanation).Missing
-	if len(missing) == 0 || e.ToDecide != nil || deref(found.Cause).Basis == model.ObservedBasis {
+	hasCode := e.Stretch != nil && found.IsProven()
+	if len(missing) == 0 || hasCode || e.ToDecide != nil || deref(found.Cause).Basis == model.ObservedBasis {
 		return ""
 	}
 	return "To name the bug, also log " + phrase.List(missing) + "."

@@ -33,3 +33,12 @@ func TestQuoteOfWholeMessage(t *testing.T) {
 		}
 	}
 }
+
+func TestTidyMessageOfRaftRs(t *testing.T) {
+	const text = "created message node=2 raft=Message { msg_type: MsgAppendResponse, from: 2, to: 1, term: 2, log_term: 0, index: 4, " +
+		"entries: 0, commit: 0, reject: true, reject_hint: 3 }"
+	const want = "created message node=2 raft=2->1 MsgAppendResponse term=2 index=4 reject=true reject_hint=3"
+	if got := screen.TidyMessage(model.RaftRs, text); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

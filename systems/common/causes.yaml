@@ -820,7 +820,50 @@
   own_raft:
     remedy: Read a stack dump of that node, and look for a handler that waits for a lock, a channel or its storage.
 
+- name: not-stepped
+  under: [no-response, no-quorum]
+  title: the program does not pass the message to its library
+  doc: The node logs "received message", and no "stepped message" for it, although it logs that for other messages.
+  says: "{Node} [{does|do}|did] not pass them to {Step}."
+  remedy: Check the code between the transport and {Step} for a filter, an early return or a full queue.
+  remedies_of: step-error
+  at:
+    no-quorum:
+      says: The leader [receives|received] the responses of {node}, and [does|did] not pass them to {Step}.
+
+- name: not-created
+  under: [no-broadcast, no-response]
+  title: the library does not create the message
+  doc: No "created message" has the append or the response, although the node logs that statement for other messages.
+  says: No Ready [has|had] an append with the new entries for {node}.
+  remedy: Check that each write reaches {Propose}, and that {Step} gets each message unchanged.
+  remedies_of: dropped-before-send
+  at:
+    no-response:
+      says: "{Node} [{passes|pass}|passed] them to {Step}, and no Ready [has|had] a response."
+
+- name: ready-loop-stopped
+  under: [no-leader, no-broadcast, no-response, no-commit-advance]
+  title: the Ready loop has stopped
+  doc: >-
+    The statements of the Ready loop end, while the node keeps logging proposals or received messages for longer than an election
+    timeout. The library returns no further Ready until Advance is called.
+  says: The {Ready loop} of {node} [has|had] stopped.
+  remedy: Check that every path through the Ready loop calls {Advance}. If it does, read a stack dump of the node.
+  remedies_of: loop-stalled
+  own_loop:
+    remedy: *ready-not-drained-own-loop
+
 # H4: no quorum.
+
+- name: not-counted
+  under: [no-quorum]
+  title: the library gets the responses, and does not count them
+  doc: The leader logs "stepped message" for an acknowledgement without an error, and its match index for that voter stays.
+  traits: [is-of-leader]
+  says: The leader [passes|passed] the responses of {node} to {Step}, and the match index [stays|stayed].
+  remedy: Check that {Step} gets each response with its own term and sender, and that the sender is in the configuration.
+  remedies_of: progress-uninitialised
 
 - name: rejected
   under: [no-quorum]

@@ -102,7 +102,11 @@ func isOutranked(d *model.Deviation, e *model.Episode) bool {
 	if len(e.Causes) == 0 {
 		return false
 	}
+	// A loop that has stopped also omits the step that a rule misses, such as a campaign.
 	c := &e.Causes[0]
+	if c.Name == causes.ReadyLoopStopped && c.Proven && d.Basis != model.ObservedBasis && d.Rule != "panic" {
+		return true
+	}
 	return c.Kind == model.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.IsInjectable)
 }
 

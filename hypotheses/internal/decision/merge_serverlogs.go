@@ -85,7 +85,7 @@ func findWorstDecided(groups []model.Group) int {
 // commit or a finding.
 func canDecide(g model.Group) bool {
 	isDecided := func(e model.Episode) bool {
-		isLocated := g.IsInstrumented && e.FailurePoint != nil
+		isLocated := (g.IsInstrumented || e.Stretch != nil) && e.FailurePoint != nil
 		isOutageOfAccounts := e.Overdue != nil && e.Impact == model.Blocked
 		return e.Index != nil || isLocated || isOutageOfAccounts
 	}

@@ -18,8 +18,7 @@ type Library struct {
 func ForLibrary(system model.System, hasHelper bool) Library {
 	switch system {
 	case model.EtcdRaft:
-		code := map[*stage.Stage]string{stage.Sending: Etcd(stage.Sending), stage.Received: Etcd(stage.Received)}
-		return Library{Language: "go", Code: code}
+		return Library{Language: "go", Guide: string(system), Code: codeOfMessages(Etcd)}
 
 	case model.HashicorpRaft:
 		const newRaft = "r, err := hashicorptrace.NewRaft(config, fsm, logs, stable, snapshots,\n\ttransport, nil)"
@@ -31,16 +30,30 @@ func ForLibrary(system model.System, hasHelper bool) Library {
 		return l
 
 	case model.RaftRs:
-		l := Library{Language: "rust", Guide: string(system)}
 		if hasHelper {
-			l.Code = raftLogCalls
+			return Library{Language: "rust", Guide: "raft-rs-module", Code: raftLogCalls}
 		}
-		return l
+		return Library{Language: "rust", Guide: string(system), Code: codeOfMessages(raftRs)}
 
 	case "openraft": // its own debug lines are read
 		return Library{Language: "rust", Guide: string(system), Hidden: stage.All}
 	}
 	return Library{}
+}
+
+func codeOfMessages(write func(*stage.Stage) string) map[*stage.Stage]string {
+	code := map[*stage.Stage]string{}
+	for _, s := range stage.All {
+		if s.HasMessage() {
+			code[s] = write(s)
+		}
+	}
+	return code
+}
+
+// raftRs is [Etcd] for raft-rs. header is the function in its guide.
+func raftRs(s *stage.Stage) string {
+	return `info!("` + s.Text + ` node={id} raft={}", header(&m));`
 }
 
 const raftLogReady = "raft_log::ready(group, &node, &ready);"

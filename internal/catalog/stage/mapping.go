@@ -35,6 +35,7 @@ var Meanings = slices.Concat(
 	bothEnds("heartbeat", "Heartbeat"), bothEnds("heartbeat_response", "HeartbeatReply"),
 	bothEnds("snapshot", "InstallSnapshot"), bothEnds("snapshot_response", "InstallSnapshotReply"),
 	bothEnds("timeout_now", "TimeoutNow"),
+	atLibrary("append", "AppendEntries"), atLibrary("response", "AppendEntriesReply"),
 	[]*Meaning{
 		Proposal,
 		{Name: "proposal_done", Stage: ProposalDone},
@@ -52,8 +53,17 @@ var Meanings = slices.Concat(
 	})
 
 func bothEnds(name, typeName string) []*Meaning {
-	t := Types[slices.IndexFunc(Types, func(t *Type) bool { return t.Name == typeName })]
+	t := typeByName(typeName)
 	return []*Meaning{{Name: name + "_sent", Stage: Sending, Type: t}, {Name: name + "_received", Stage: Received, Type: t}}
+}
+
+func atLibrary(name, typeName string) []*Meaning {
+	t := typeByName(typeName)
+	return []*Meaning{{Name: name + "_created", Stage: Created, Type: t}, {Name: name + "_stepped", Stage: Stepped, Type: t}}
+}
+
+func typeByName(name string) *Type {
+	return Types[slices.IndexFunc(Types, func(t *Type) bool { return t.Name == name })]
 }
 
 // MeaningByName returns the meaning with a name, or nil.
@@ -111,6 +121,11 @@ const (
 	HashHole
 	DoneHole
 	OutgoingVotersHole
+	StateHole
+	PausedHole
+	RecentActiveHole
+	InflightHole
+	PendingSnapshotHole
 	NumHoles
 )
 
@@ -118,32 +133,37 @@ var holes = [NumHoles]struct {
 	name string
 	form Form
 }{
-	TimeHole:           {"time", AnyText},
-	NodeHole:           {"node", NodeID},
-	GroupHole:          {"group", NodeID},
-	PeerHole:           {"peer", NodeID},
-	AliasHole:          {"alias", NodeID},
-	TermHole:           {"term", TermNumber},
-	PrevHole:           {"prev", LogIndex},
-	PrevTermHole:       {"prev_term", TermNumber},
-	EntriesHole:        {"entries", Count},
-	LastHole:           {"last", LogIndex},
-	CommitHole:         {"commit", LogIndex},
-	MatchHole:          {"match", LogIndex},
-	NextHole:           {"next", LogIndex},
-	IndexHole:          {"index", LogIndex},
-	LastIndexHole:      {"last_index", LogIndex},
-	LastTermHole:       {"last_term", TermNumber},
-	OKHole:             {"ok", Flag},
-	RejectHole:         {"reject", Flag},
-	RoleHole:           {"role", RoleName},
-	VotersHole:         {"voters", NodeList},
-	LearnersHole:       {"learners", NodeList},
-	ErrorHole:          {"error", AnyText},
-	EntryTermHole:      {"entry_term", TermNumber},
-	HashHole:           {"hash", Checksum},
-	DoneHole:           {"done", Flag},
-	OutgoingVotersHole: {"outgoing_voters", NodeList},
+	TimeHole:            {"time", AnyText},
+	NodeHole:            {"node", NodeID},
+	GroupHole:           {"group", NodeID},
+	PeerHole:            {"peer", NodeID},
+	AliasHole:           {"alias", NodeID},
+	TermHole:            {"term", TermNumber},
+	PrevHole:            {"prev", LogIndex},
+	PrevTermHole:        {"prev_term", TermNumber},
+	EntriesHole:         {"entries", Count},
+	LastHole:            {"last", LogIndex},
+	CommitHole:          {"commit", LogIndex},
+	MatchHole:           {"match", LogIndex},
+	NextHole:            {"next", LogIndex},
+	IndexHole:           {"index", LogIndex},
+	LastIndexHole:       {"last_index", LogIndex},
+	LastTermHole:        {"last_term", TermNumber},
+	OKHole:              {"ok", Flag},
+	RejectHole:          {"reject", Flag},
+	RoleHole:            {"role", RoleName},
+	VotersHole:          {"voters", NodeList},
+	LearnersHole:        {"learners", NodeList},
+	ErrorHole:           {"error", AnyText},
+	EntryTermHole:       {"entry_term", TermNumber},
+	HashHole:            {"hash", Checksum},
+	DoneHole:            {"done", Flag},
+	OutgoingVotersHole:  {"outgoing_voters", NodeList},
+	StateHole:           {"state", ProgressState},
+	PausedHole:          {"paused", Flag},
+	RecentActiveHole:    {"recent_active", Flag},
+	InflightHole:        {"inflight", Count},
+	PendingSnapshotHole: {"pending_snapshot", LogIndex},
 }
 
 // String returns the hole's name, without braces.
@@ -187,4 +207,5 @@ var holeOfKey = [NumKeys]Hole{
 	LastIncludedIndex: IndexHole, LastIncludedTerm: LastTermHole,
 	Voters: VotersHole, Learners: LearnersHole, Index: IndexHole, Role: RoleHole, Error: ErrorHole,
 	EntryTerm: EntryTermHole, Hash: HashHole, Done: DoneHole, OutgoingVoters: OutgoingVotersHole,
+	State: StateHole, Paused: PausedHole, RecentActive: RecentActiveHole, Inflight: InflightHole, PendingSnapshot: PendingSnapshotHole,
 }

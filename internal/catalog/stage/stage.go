@@ -33,16 +33,30 @@ type Stage struct {
 	Adds  string // what a diagnosis gains from it
 }
 
-// IsMessage reports whether the statement logs a Raft message.
+// IsMessage reports whether the statement logs a Raft message at one end of the transport.
 func (s *Stage) IsMessage() bool { return s == Sending || s == Received }
+
+// HasMessage reports whether the statement has the keys of a message: at the transport, or at the library.
+func (s *Stage) HasMessage() bool { return s.IsMessage() || s == Created || s == Stepped }
+
+// OfKind returns the statement whose events have a kind, or nil.
+func OfKind(k model.Kind) *Stage {
+	for _, s := range All {
+		if s.Kind == k {
+			return s
+		}
+	}
+	return nil
+}
 
 // A Level groups the statements by the question that they answer.
 type Level uint8
 
 // The levels.
 const (
-	Where Level = iota + 1 // at which step writes stop: H1 to H5
-	Why                    // what the program does wrong there
+	Where     Level = iota + 1 // at which step writes stop: H1 to H5
+	Why                        // what the program does wrong there
+	OnLibrary                  // whether it is the library or the program that stops them; only for a program with a Ready loop
 )
 
 // A Type is a type of message, by its name in the Raft paper.
@@ -95,6 +109,11 @@ const (
 	Hash
 	Done
 	OutgoingVoters
+	State
+	Paused
+	RecentActive
+	Inflight
+	PendingSnapshot
 	NumKeys
 )
 
@@ -120,6 +139,7 @@ const (
 	RoleName
 	LibraryMessage
 	Checksum
+	ProgressState
 )
 
 // String describes the valid values, as the object of "want".

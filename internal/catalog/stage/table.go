@@ -6,6 +6,7 @@ import "github.com/raftdiag/raftdiag/model"
 var All = []*Stage{
 	Starting, Sending, Received, Proposing, Progress, Committed,
 	Proposed, ProposalDone, ProposalFailed, Applied, RoleChanged, SendFailed, MembershipChanged, Stopping,
+	Created, Stepped,
 }
 
 // The statements that decide H1 to H5.
@@ -36,8 +37,9 @@ var (
 	Progress = &Stage{
 		Text: "progress", Level: Where, Kind: model.ProgressRow,
 		Keys: []Key{Peer, Match, Next}, Defining: []Key{Peer, Match},
-		Where: "on the leader, after each reply to an append",
-		Adds:  "the difference between H4 and H5",
+		Optional: []Key{State, Paused, RecentActive, Inflight, PendingSnapshot},
+		Where:    "on the leader, after each reply to an append",
+		Adds:     "the difference between H4 and H5",
 	}
 	Committed = &Stage{
 		Text: "committed", Level: Where, Kind: model.Committed,
@@ -98,6 +100,22 @@ var (
 	}
 )
 
+// The statements that set a library apart from the program that uses it.
+var (
+	Created = &Stage{
+		Text: "created message", Level: OnLibrary, Kind: model.Created,
+		Keys: []Key{Peer, MessageType, Term}, Defining: []Key{MessageType},
+		Where: "for each message of a Ready, before any filter or queue",
+		Adds:  "whether the library or the program holds a message back (H1, H2)",
+	}
+	Stepped = &Stage{
+		Text: "stepped message", Level: OnLibrary, Kind: model.Stepped, IsLoose: true,
+		Keys: []Key{Peer, MessageType, Term}, Defining: []Key{MessageType}, Optional: []Key{Error},
+		Where: "after Step has returned, with its error if any",
+		Adds:  "whether the program passes a message to the library (H2, H4)",
+	}
+)
+
 // Types has the types of message in the order of the manual.
 var Types = []*Type{
 	{Name: "AppendEntries", Message: model.MsgApp, Keys: []Key{PrevLogIndex, PrevLogTerm, Entries, Commit}},
@@ -121,6 +139,7 @@ var Additions = []Addition{
 	{"TimeoutNow", "this type of message, at both ends", "a leadership transfer"},
 	{MembershipChanged.Text, "outgoing_voters, the old voters while both sets must agree", "a joint configuration"},
 	{Progress.Text, "a line with the leader as its own peer, and its last stored index as match", "a leader whose own disk lags"},
+	{Progress.Text, "state, paused, recent_active, inflight and pending_snapshot, as a library has them", "why the library sends nothing"},
 }
 
 // HashNote is what an author must know before logging the key Hash.
@@ -159,6 +178,11 @@ var keys = [NumKeys]struct {
 	Hash:              {"hash", Checksum},
 	Done:              {"done", Flag},
 	OutgoingVoters:    {"outgoing_voters", NodeList},
+	State:             {"state", ProgressState},
+	Paused:            {"paused", Flag},
+	RecentActive:      {"recent_active", Flag},
+	Inflight:          {"inflight", Count},
+	PendingSnapshot:   {"pending_snapshot", LogIndex},
 }
 
 var forms = [...]string{
@@ -171,6 +195,7 @@ var forms = [...]string{
 	Flag:           "true or false",
 	TypeName:       "a type of message, such as AppendEntries",
 	RoleName:       "leader, candidate or follower",
-	LibraryMessage: "a raftpb.Message, or the text of raft.DescribeMessage",
+	LibraryMessage: "a message of etcd's raft or raft-rs, or the text of raft.DescribeMessage",
 	Checksum:       "a number or a text; 0 is not compared",
+	ProgressState:  "Probe, Replicate or Snapshot",
 }

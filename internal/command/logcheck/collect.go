@@ -77,6 +77,11 @@ func (f *feed) add(e *model.Event) {
 	}
 
 	f.countLine(e)
+	if s.Level == stage.OnLibrary { // its fields are those of a message, which the rules examine at the transport
+		f.laneOf(e).statements[s]++
+		return
+	}
+
 	f.showsLeader = f.showsLeader || e.Role == model.Leader || e.Type == model.MsgApp || e.Type == model.MsgAppResp
 
 	// A library commits its bootstrap entries without a leader.
@@ -126,19 +131,12 @@ func statementOf(e *model.Event) *stage.Stage {
 	switch {
 	case e.Kind == model.ProposalTimedOut, e.Kind == model.Replied && e.Has(model.HasText):
 		return stage.ProposalFailed
+	case e.Kind == model.StepFailed && e.Has(model.InferredOrder):
+		return stage.Stepped
 	case e.Kind == model.State && e.Has(model.HasRole):
 		return stage.RoleChanged
 	case e.Kind == model.EntryCommitted && !e.Has(model.InferredIndex):
 		return stage.Committed
 	}
-	return statementOfKind(e.Kind)
-}
-
-func statementOfKind(k model.Kind) *stage.Stage {
-	for _, s := range stage.All {
-		if s.Kind == k {
-			return s
-		}
-	}
-	return nil
+	return stage.OfKind(e.Kind)
 }

@@ -135,6 +135,13 @@ func (in *logs) findMissing() *Missing {
 			return in.describeMissing(s, nil, s.Where)
 		}
 	}
+
+	// Only a program that logs a library's messages with the statements has a place for these.
+	for _, s := range []*stage.Stage{stage.Created, stage.Stepped} {
+		if in.lines[s] == 0 && in.findLibrary().Code[s] != "" && !in.isMapped() && in.implied[stage.Sending.Text] == 0 {
+			return in.describeMissing(s, nil, s.Where)
+		}
+	}
 	return nil
 }
 

@@ -178,7 +178,7 @@ func findGuessed(list []parser.Statement) (guessed map[*stage.Stage]bool, votes 
 	isDocumented := map[fact]bool{}
 	for _, x := range list {
 		kind, _ := model.KindByName(x.Kind)
-		statements := []*stage.Stage{statementOfKind(kind)}
+		statements := []*stage.Stage{stage.OfKind(kind)}
 		if x.Kind == "message" || kind == model.Sent || kind == model.Received { // the writer's ID may overrule the words
 			statements = []*stage.Stage{stage.Sending, stage.Received}
 		}

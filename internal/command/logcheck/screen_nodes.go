@@ -140,6 +140,7 @@ func (r *Result) writeLegend(p *page, l layout) {
 		switch isLogged := lines > 0; {
 		case isLogged && r.Implied[s.Text] == lines:
 			implied = append(implied, s.Text)
+		case !isLogged && s.Level == stage.OnLibrary: // most programs have no place for it
 		case !isLogged && (l.isFull || s.Level != stage.Where):
 			unseen = append(unseen, s.Text)
 		case isLogged && !l.isFull && s.Level != stage.Where:

@@ -22,12 +22,7 @@ import (
 var root, _ = filepath.Abs("../../..")
 
 func TestGuides(t *testing.T) {
-	bin := os.Getenv("RAFTDIAG")
-	if bin == "" {
-		bin = filepath.Join(t.TempDir(), "raftdiag")
-		run(t, root, "go", "build", "-o", bin, "./cmd/raftdiag")
-	}
-
+	bin := findBinary(t)
 	for _, name := range snippet.Languages {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -54,7 +49,7 @@ func TestGuides(t *testing.T) {
 
 			// Each round is a cluster of its own.
 			for i, r := range rounds {
-				want := r.events(g.etcd != "")
+				want := r.events()
 				if len(lines) < len(want) {
 					t.Fatalf("round %d has %d lines for %d statements:\n%s", i, len(lines), len(want), strings.Join(lines, ""))
 				}
@@ -69,11 +64,20 @@ func TestGuides(t *testing.T) {
 	}
 }
 
+// findBinary returns the raftdiag that the environment names, or else builds one.
+func findBinary(t *testing.T) string {
+	bin := os.Getenv("RAFTDIAG")
+	if bin == "" {
+		bin = filepath.Join(t.TempDir(), "raftdiag")
+		run(t, root, "go", "build", "-o", bin, "./cmd/raftdiag")
+	}
+	return bin
+}
+
 // A guide has the blocks of code of one page.
 type guide struct {
 	setUp      map[string]string // by the language of the block
 	statements string
-	etcd       string // the statements for etcd's raft
 }
 
 var codeBlock = regexp.MustCompile("(?ms)^```(\\S+)\n(.*?)^```$")
@@ -92,8 +96,6 @@ func parseGuide(text string) guide {
 		switch language, code := text[at[2]:at[3]], text[at[4]:at[5]]; section {
 		case "Set up the logger":
 			g.setUp[language] += code
-		case "Statements on etcd's raft":
-			g.etcd += code
 		default:
 			g.statements += code
 		}

@@ -38,11 +38,6 @@ func (l language) function(i int, g guide, r round) string {
 		body += l.declare(v) + "\n"
 	}
 	body += g.statements
-	if g.etcd != "" && r.hasEtcd() {
-		// m goes to the peer, and then comes from it.
-		const receipt = `slog.Info("received message"`
-		body += etcdValues + strings.Replace(g.etcd, receipt, "m.From, m.To = m.To, m.From\n"+receipt, 1)
-	}
 
 	code := fmt.Sprintf(l.open, i)
 	for line := range strings.Lines(body) {
@@ -53,22 +48,6 @@ func (l language) function(i int, g guide, r round) string {
 	}
 	return code + l.end
 }
-
-// etcdValues declares the variables of the statements for etcd's raft.
-const etcdValues = `m := raftpb.Message{Type: raftpb.MsgApp, From: uint64(id), To: uint64(peer), Term: term,
-	Index: prevLogIndex, LogTerm: prevLogTerm, Commit: commit,
-	Entries: []raftpb.Entry{{Term: term, Index: prevLogIndex + 1}, {Term: term, Index: prevLogIndex + 2}}}
-conf := raftpb.ConfState{Voters: []uint64{26, 27, 28}, Learners: []uint64{29}}
-storage := raft.NewMemoryStorage()
-storage.ApplySnapshot(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{Index: lastIndex, Term: term, ConfState: conf}})
-storage.SetHardState(raftpb.HardState{Term: term})
-rd := raft.Ready{SoftState: &raft.SoftState{RaftState: raft.StateLeader}, HardState: raftpb.HardState{Term: term, Commit: commit}}
-node := struct{ Status func() raft.Status }{func() raft.Status {
-	return raft.Status{BasicStatus: raft.BasicStatus{HardState: rd.HardState, SoftState: *rd.SoftState},
-		Progress: map[uint64]tracker.Progress{uint64(peer): {Match: matchIndex, Next: nextIndex}}}
-}}
-entry, logged := raftpb.Entry{Index: index}, uint64(0)
-`
 
 // literal returns a value as all the languages write it. That of a list is its elements.
 func (v variable) literal() string {
@@ -115,10 +94,9 @@ func declareGo(v variable) string {
 
 func buildGo(t *testing.T, dir string, setUp map[string]string, functions string) []string {
 	write(t, dir, "main.go", `package main
-import ("errors"; "go.etcd.io/raft/v3"; "go.etcd.io/raft/v3/raftpb"; "go.etcd.io/raft/v3/tracker")
+import "errors"
 `+setUp["go"]+functions+"func main() { setUpLogging(); round0(); round1() }\n")
 
-	// The repository's module supplies etcd's raft.
 	run(t, root, "go", "vet", filepath.Join(dir, "main.go"))
 	run(t, root, "go", "build", "-o", filepath.Join(dir, "main"), filepath.Join(dir, "main.go"))
 	return []string{"./main"}

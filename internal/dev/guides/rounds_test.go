@@ -23,7 +23,6 @@ type round struct {
 }
 
 var (
-	// The IDs differ in hexadecimal, in which etcd's raft prints them.
 	numbered = round{26, 27, []any{26, 27, 28}, []any{29}, true, "leader", "timeout after 2s", "proposal_timeout"}
 
 	named    = round{"east", "west", []any{"east", "west"}, nil, false, "candidate", "dial \"west\":\nrefused", "replied"}
@@ -76,14 +75,11 @@ func (r round) variables() []variable {
 	}
 }
 
-// hasEtcd reports whether etcd's raft could have the round's IDs.
-func (r round) hasEtcd() bool { return r.id == numbered.id }
-
 // An event is a line of raftdiag events.
 type event map[string]any
 
 // events returns the event of each statement. It spells them out, so that it does not share a mistake with package stage.
-func (r round) events(isEtcdInGuide bool) []event {
+func (r round) events() []event {
 	id, peer := nodeOf(r.id), nodeOf(r.peer)
 	config := event{"voters": nodesOf(r.voters)}
 	if len(r.learners) > 0 {
@@ -126,18 +122,6 @@ func (r round) events(isEtcdInGuide bool) []event {
 	for _, m := range messages {
 		all = append(all, m.with(event{"kind": "sent", "from": id, "to": peer, "term": term}),
 			m.with(event{"kind": "received", "from": peer, "to": id, "term": term}))
-	}
-
-	if isEtcdInGuide && r.hasEtcd() {
-		m := messages[0].with(event{"term": term, "entry_term": term, "reject": false})
-		all = append(all, m.with(event{"kind": "sent", "from": id, "to": peer}), m.with(event{"kind": "received", "from": peer, "to": id}),
-			event{"kind": "boot", "term": term, "last": lastIndex, "config": config},
-			event{"kind": "proposing"},
-			event{"kind": "progress", "peer": peer, "match": matchIndex, "next": nextIndex},
-			event{"kind": "committed", "commit": commit},
-			event{"kind": "role", "role": "Leader", "term": term},
-			event{"kind": "applied", "index": index},
-			event{"kind": "config", "config": config})
 	}
 
 	for _, e := range all {

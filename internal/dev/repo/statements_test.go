@@ -45,6 +45,7 @@ func statementTables() string {
 	}{
 		{stage.Where, "The first level shows **where** writes stop, as one of H1 to H5:"},
 		{stage.Why, "The second level narrows down **why**:"},
+		{stage.OnLibrary, "On etcd's raft and raft-rs, two optional statements tell **the library from your program**:"},
 	} {
 		table := level.intro + "\n\n| Text | Keys | Where | What it adds |\n| --- | --- | --- | --- |\n"
 		for _, s := range stage.All {
@@ -52,7 +53,7 @@ func statementTables() string {
 				continue
 			}
 			keys := keyList(s.Keys)
-			if s.IsMessage() {
+			if s.HasMessage() {
 				keys += ", and [those of the type](#messages)"
 			}
 			table += fmt.Sprintf("| `%s` | %s | %s | %s |\n", s.Text, keys, s.Where, s.Adds)

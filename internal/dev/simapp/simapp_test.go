@@ -67,7 +67,7 @@ func TestPlacements(t *testing.T) {
 	} {
 		bootstrapped := simulate(StartWithoutVoters)
 		for _, s := range stage.All {
-			if selectLines(bootstrapped, s) == nil {
+			if s.Level != stage.OnLibrary && selectLines(bootstrapped, s) == nil { // the reference cluster has those
 				t.Errorf("%s never logs %q", name, s.Text)
 			}
 		}

@@ -85,7 +85,7 @@ var (
 	statementRecord = regexp.MustCompile(`: ?"` + statementTexts + `".*"node":|"node":.*: ?"` + statementTexts + `"`)
 
 	// afterPrefix matches a statement behind a separator that no sentence has. It captures the text and its fields.
-	afterPrefix = regexp.MustCompile(`(?: - | : |\| ?|\] )(` + statementTexts + ` (?:node=|\{.*"node":).*)`)
+	afterPrefix = regexp.MustCompile(`(?: - | : |\| ?|\] |\.\w+:\d+: )(` + statementTexts + ` (?:node=|\{.*"node":).*)`)
 )
 
 // describeStatement returns a statement that follows a logger's prefix as its text and its fields, or "" for any other line.

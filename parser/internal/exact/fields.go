@@ -44,7 +44,8 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 		st.At[v.Group] = f.findOtherGroupKey(own)
 	}
 	st.At[v.Time] = f.findSlot(func(k *record.Key) bool { return k.Field == v.Time && isOfRecord(k.Parent) })
-	if st.Stage.IsMessage() && f.readLibraryMessage() {
+	if st.Stage.HasMessage() && f.readLibraryMessage() {
+		f.takeAll(st.Stage.Optional, own)
 		return 0, nil, true
 	}
 
@@ -61,10 +62,14 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 		}
 	}
 
+	if st.Stage == stage.Progress {
+		f.readLibraryProgress(own)
+		return 0, nil, true
+	}
 	f.takeAll(st.Stage.Optional, own)
 
 	switch {
-	case st.Stage.IsMessage():
+	case st.Stage.HasMessage():
 		if !f.readMessage(own) {
 			return stage.MessageType, nil, false
 		}
@@ -72,14 +77,21 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 		// Another key may have the peer, which only a guess can find. A reply that is sent gets it from its request.
 		hasPeer := st.At[v.Peer] != 0 || st.At[v.From] != 0 || st.At[v.To] != 0 || st.Bad[stage.Peer] != 0
 		return stage.Peer, nil, hasPeer || st.Stage == stage.Sending && st.Type.IsResponse()
-	case st.Stage == stage.Progress:
-		f.takeSynonyms(own, v.Inflight, v.Paused, v.Active, v.Learner, v.Role)
 	case st.Stage == stage.SendFailed:
 		f.readFailedSend(own)
 	case st.Stage == stage.Starting && st.At[v.Voters] == 0:
 		f.takeSynonyms(own, v.Peers)
 	}
 	return 0, nil, true
+}
+
+// readLibraryProgress takes the optional keys of progress. A hand-written Raft may mean something else by the same words, as in
+// inflight=true, so a value that does not fit is left out, and is no mistake.
+func (f *Finder) readLibraryProgress(own *record.Key) {
+	f.takeSynonyms(own, v.Inflight, v.Paused, v.Active, v.Learner, v.Role)
+	if i := f.findKey(stage.PendingSnapshot, own); i != 0 && f.record.Slots[i-1].Class == record.Number {
+		f.record.Stated.PendingSnapshot = i
+	}
 }
 
 // readFailedSend accepts what a program on a library has at hand: the receiver under to, and the library's name of the type.

@@ -69,6 +69,7 @@ func (f *Finder) readLibraryMessage() bool {
 		st.At[v.Entries] = 0
 	}
 	st.Type, st.IsOfLibrary, st.IsWhole = t, true, !f.record.IsCut
+	st.IsOfRaftRs = f.record.Slots[typeSlot-1].Key.Spelling == "msgtype"
 	f.record.Stated = st
 	return true
 }

@@ -104,7 +104,7 @@ func StatedBy(e *model.Event, isOfLibrary bool) Facts {
 		facts = ReceivedMessages
 	}
 
-	if e.Has(model.HasCommit) {
+	if isAtLibrary := e.Kind == model.Created || e.Kind == model.Stepped; e.Has(model.HasCommit) && !isAtLibrary {
 		facts |= CommitIndexes
 	}
 	return facts

@@ -17,6 +17,7 @@ type Shape struct {
 
 	IsOfLibrary bool // its fields mean what they do in raftpb
 	IsWhole     bool // it is a raftpb.Message, as Go or protobuf prints it
+	IsOfRaftRs  bool // it is a statement with a message of raft-rs
 	IsOfOneType bool // its statement logs no other type of message, so other types may go unlogged
 
 	IsRetry          bool // the text says that it is sent again

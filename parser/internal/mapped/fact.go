@@ -109,7 +109,7 @@ func (f *Fact) Lacks() (stage.Hole, bool) {
 // IsStatement reports whether the fact has a meaning that gives events.
 func (f *Fact) IsStatement() bool { return f.Meaning != nil && f.Meaning.Stage != nil }
 
-func (f *Fact) isMessage() bool { return f.Meaning != nil && f.Meaning.Type != nil }
+func (f *Fact) isMessage() bool { return f.IsStatement() && f.Meaning.Stage.IsMessage() }
 
 // isOfLeader reports whether the fact is a message that only a leader sends.
 func (f *Fact) isOfLeader() bool {

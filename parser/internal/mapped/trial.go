@@ -260,5 +260,5 @@ func (t *Trial) listUnread() (list []Unread) {
 }
 
 func isOfAppend(m *stage.Meaning) bool {
-	return m.Type != nil && strings.HasPrefix(m.Type.Name, "AppendEntries")
+	return m.Type != nil && m.Stage.IsMessage() && strings.HasPrefix(m.Type.Name, "AppendEntries")
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -115,11 +116,12 @@ func (d *declaration) findFirstEntry() {
 	}
 }
 
-// listMembers notes the nodes that the statements name. A failed send may name any host.
+// listMembers notes the nodes that the statements name. A failed send may name any host, and a Ready has messages for the
+// library's own threads.
 func (d *declaration) listMembers() {
 	members := map[model.NodeID]bool{}
 	maps.Copy(members, d.members)
-	for _, l := range filter(d.lines, func(l *line) bool { return l.e.Kind != model.SendFailed }) {
+	for _, l := range filter(d.lines, func(l *line) bool { return l.e.Kind != model.SendFailed && l.Stated.Stage.Level != stage.OnLibrary }) {
 		for n := range item.NodesOf(&l.e) {
 			members[n] = true
 		}

@@ -126,7 +126,7 @@ func (p *Reader) newMappedShape(rules *mapped.Rules, f *mapped.Fact, kind mapped
 	only := s.planStated()
 	only.IsOfOneType = !mapsAllStages(rules)
 	s.plans, s.Meaning, s.Stages = []*plan{only}, only.name(), only.stages()
-	if only.IsMessage {
+	if st.Stage.HasMessage() {
 		s.Message = st.Type.String()
 	}
 	return s

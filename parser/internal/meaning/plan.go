@@ -139,6 +139,8 @@ func (p *plan) isRemark() bool {
 func (p *plan) stages() (stages item.Stages) {
 	e := &p.event
 	switch {
+	case e.Kind == model.Created, e.Kind == model.Stepped:
+		return 0
 	case p.IsFailure:
 	case e.Type == model.MsgApp:
 		stages = map[model.Kind]item.Stages{model.NoKind: Sent | Received, model.Sent: Sent, model.Received: Received}[e.Kind]

@@ -38,7 +38,7 @@ func appendStatedSignature(b []byte, r *record.Record) []byte {
 	st := &r.Stated
 	b = append(append(b, 0), st.Stage.Text...)
 	b = append(b, byte(st.Type), flagByte(st.IsOfLibrary), flagByte(st.IsWhole), flagByte(r.IsCut))
-	b = append(b, st.Learners, st.OutgoingVoters, st.EntryTerm, st.Hash, st.Done)
+	b = append(b, st.Learners, st.OutgoingVoters, st.EntryTerm, st.Hash, st.Done, st.PendingSnapshot)
 	b = append(b, st.At[:]...)
 	for i := range r.Slots {
 		b = append(append(b, r.Slots[i].Key.Path...), 0, byte(r.Slots[i].Class))
@@ -71,7 +71,7 @@ func (p *Reader) newStatedShape(r *record.Record) *shape {
 	s.at[v.Group] = p.reading.findGroupSlot(r)
 
 	s.Text, s.wording, s.typeSlot = st.Stage.Text, st.Stage.Text, s.at[v.Type]
-	if st.Stage.IsMessage() {
+	if st.Stage.HasMessage() {
 		s.Label, s.TypeName = string(s.slot(s.typeSlot).Value), v.TypeName{Type: st.Type, Naming: v.OfPaper}
 	}
 	if st.IsOfLibrary {
@@ -110,13 +110,13 @@ func (s *shape) describeStated() {
 	for range s.example.OtherKeys() {
 		s.HasOtherKeys = true
 	}
-	if p.IsMessage {
+	if st.Stage.HasMessage() {
 		s.Message = st.Type.String()
 	}
 
 	keys := slices.Concat([]stage.Key{stage.Node, stage.Group}, st.Stage.Keys, st.Stage.Optional)
 	for _, t := range stage.Types {
-		if p.IsMessage && t.Message == st.Type {
+		if st.Stage.HasMessage() && t.Message == st.Type {
 			keys = slices.Concat(keys, t.Keys, t.Optional)
 		}
 	}
@@ -161,7 +161,14 @@ func (s *shape) planStated() *plan {
 
 	switch st.Stage {
 	case stage.Sending, stage.Received:
-		s.planStatedMessage(p)
+		p.IsMessage, p.IsCertain, p.IsOfLibrary, p.IsWhole = true, true, st.IsOfLibrary, st.IsOfLibrary
+		p.IsOfRaftRs = st.IsOfRaftRs
+		s.planStatedHeader(p)
+
+	// These are no end of a link, so they take no part in pairing, or in what the reader learns from messages.
+	case stage.Created, stage.Stepped:
+		s.planStatedHeader(p)
+
 	case stage.Starting, stage.MembershipChanged:
 		take(p, &e.Last, model.HasLast, indexForm, v.LastIndex)
 		if !take(p, &e.Config, model.HasConfig, statedVotersForm, v.Voters) {
@@ -173,6 +180,7 @@ func (s *shape) planStated() *plan {
 	case stage.Progress:
 		take(p, &e.Peer, model.HasPeer, statedPeerForm, v.Peer)
 		s.planIndexesOfPeer(p)
+		takeSlot(p, &e.PendingSnapshot, model.HasPendingSnapshot, countForm, st.PendingSnapshot)
 	case stage.Committed:
 		take(p, &e.Commit, model.HasCommit, indexForm, v.Commit)
 	case stage.RoleChanged:
@@ -204,9 +212,8 @@ func takeSlot[T any](p *plan, to *T, bit model.Field, form form, at uint8) {
 	}
 }
 
-func (s *shape) planStatedMessage(p *plan) {
+func (s *shape) planStatedHeader(p *plan) {
 	st, e := &s.example.Stated, &p.event
-	p.IsMessage, p.IsCertain, p.IsOfLibrary, p.IsWhole = true, true, st.IsOfLibrary, st.IsOfLibrary
 	e.Type, e.Set = st.Type, model.HasType
 	if st.IsWhole {
 		e.Set |= header
@@ -219,7 +226,7 @@ func (s *shape) planStatedMessage(p *plan) {
 	case st.IsOfLibrary:
 		take(p, &e.From, model.HasFrom, libraryEndForm, v.From)
 		take(p, &e.To, model.HasTo, libraryEndForm, v.To)
-	case e.Kind == model.Sent:
+	case e.Kind == model.Sent, e.Kind == model.Created:
 		take(p, &e.To, model.HasTo, statedPeerForm, v.Peer, v.To)
 	default:
 		take(p, &e.From, model.HasFrom, statedPeerForm, v.Peer, v.From)
@@ -242,17 +249,33 @@ func (s *shape) planStatedMessage(p *plan) {
 
 // finishStated applies what depends on the values of a line.
 func (p *Reader) finishStated(e *model.Event, st *stage.Stage) {
-	if st != stage.ProposalFailed {
-		return
+	switch st {
+	case stage.Stepped:
+		finishStep(e)
+	case stage.ProposalFailed:
+		finishFailedProposal(e)
 	}
+}
 
+// noErrors are what languages print in the place of an error if there is none.
+var noErrors = []string{"", "nil", "<nil>", "null", "None", "none", "undefined", "Ok(())", "ok", "OK"}
+
+func finishStep(e *model.Event) {
+	if slices.Contains(noErrors, e.Text) {
+		e.Text, e.Set = "", e.Set&^model.HasText
+	} else {
+		e.Kind = model.StepFailed
+	}
+}
+
+func finishFailedProposal(e *model.Event) {
 	// Any other error may be a follower's redirect or the application's own, so it only ends the client's wait.
 	switch {
 	case isDropError([]byte(e.Text)):
 	case isWaitError(e.Text):
 		e.Kind = model.ProposalTimedOut
 	default:
-		e.Kind, e.Text, e.Set = model.Replied, cmp.Or(e.Text, st.Text), e.Set|model.HasText|model.InferredOrder
+		e.Kind, e.Text, e.Set = model.Replied, cmp.Or(e.Text, stage.ProposalFailed.Text), e.Set|model.HasText|model.InferredOrder
 	}
 }
 

@@ -21,10 +21,11 @@ type Stated struct {
 	At [vocabulary.NumFields]uint8
 
 	// The guesser's vocabulary has no field for these.
-	Learners, OutgoingVoters, EntryTerm, Hash, Done uint8
+	Learners, OutgoingVoters, EntryTerm, Hash, Done, PendingSnapshot uint8
 
 	OfSnapshot  bool // it responds to a snapshot
 	IsOfLibrary bool // its message is a raftpb.Message, with the fields and the IDs of that
+	IsOfRaftRs  bool // that message has the names of raft-rs
 	IsWhole     bool // an encoder has printed that message, so a field that is missing is zero
 
 	Bad [stage.NumKeys]uint8 // the values that do not fit their keys
@@ -43,6 +44,8 @@ func (st *Stated) SlotOf(key stage.Key) *uint8 {
 		return &st.Hash
 	case stage.Done:
 		return &st.Done
+	case stage.PendingSnapshot:
+		return &st.PendingSnapshot
 	}
 	return &st.At[FieldOf(key)]
 }
@@ -84,6 +87,7 @@ var fields = [stage.NumKeys]vocabulary.Field{
 	stage.LastIncludedIndex: vocabulary.Snapshot, stage.LastIncludedTerm: vocabulary.LogTerm,
 	stage.Success: vocabulary.Success, stage.Granted: vocabulary.Granted, stage.Match: vocabulary.Match, stage.Next: vocabulary.Next,
 	stage.Voters: vocabulary.Voters, stage.Role: vocabulary.Role, stage.Error: vocabulary.Error,
+	stage.State: vocabulary.Role, stage.Paused: vocabulary.Paused, stage.RecentActive: vocabulary.Active, stage.Inflight: vocabulary.Inflight,
 }
 
 // Names yields the names in a list of nodes, without their quotes. The list may lack its brackets.

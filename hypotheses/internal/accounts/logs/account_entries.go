@@ -37,6 +37,9 @@ func (in *input) accountForEntries() []*span {
 	for _, f := range freezes {
 		first = append(first, in.judgeFreeze(f)...)
 	}
+	if !slices.ContainsFunc(slices.Concat(first, later), (*span).IsOngoing) {
+		first = append(first, in.judgeStoppedLeader()...)
+	}
 	return slices.Concat(first, later, in.findDroppedProposals())
 }
 
@@ -85,6 +88,11 @@ func (in *input) newStallSpan(s stall) *span {
 		if c.Stall != r.Stall && c.point == r.Point() {
 			r.entries = append(r.entries, c)
 		}
+	}
+
+	// A loop that stops right after the entry leaves no line that would locate its stall.
+	if r.Point() == nil && r.Stall.Open {
+		r.handOvers = in.findStoppedLeader(r.Stall.Tenure)
 	}
 
 	if who := in.leaderlessNodes(); r.Stall.Open && r.term() == in.lastLeaderTerm() && len(who) > 0 {

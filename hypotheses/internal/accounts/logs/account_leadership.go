@@ -12,9 +12,8 @@ import (
 // accountForLeadership returns the spans in which a majority has no leader, or none that lasts.
 func (in *input) accountForLeadership() []*span {
 	// A leader that commits writes to the end of the logs has a majority, whatever the other nodes have logged.
-	vacant := generic.Filter(firstOf(in.findIdleVoters, in.findEndlessVotes, in.findLeaderlessEnd), func(s *span) bool {
-		return !in.isServedSince(s.At)
-	})
+	vacant := firstOf(in.findUnadvancedVoters, in.findIdleVoters, in.findEndlessVotes, in.findLeaderlessEnd)
+	vacant = generic.Filter(vacant, func(s *span) bool { return !in.isServedSince(s.At) })
 
 	return slices.Concat(in.findOneNodeGroups(), vacant, in.findLongElections(), in.findDisruptiveNodes(), in.findFlappingLeaders())
 }

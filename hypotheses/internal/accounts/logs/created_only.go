@@ -67,5 +67,5 @@ func (in *input) suggestUnsentVotes(found []model.Cause) explanation {
 	const mistake, says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
 	guess := mergeCauses(in, []cause{{causes.DroppedBeforeSend, in.timeline.Nodes, says, found[0].Evidence}})
 	guess[0].Suggested = true
-	return explanation{append(guess, found...), mistake, says, mistakes.Advice(mistake, model.RaftRs)}
+	return explanation{causes: append(guess, found...), mistake: mistake, says: says, remedy: mistakes.Advice(mistake, model.RaftRs)}
 }

@@ -23,6 +23,7 @@
 // An explainer (explain*.go) gets a copy of an incident, and returns causes. It cannot add, end or relabel one.
 //
 //	stall_causes.go, h*.go  why an entry stops at H1 to H5
+//	handover.go, stretch.go between which two statements its messages end, and the lines of code of those
 //	apply_causes.go         why a committed entry is not applied, or its client not notified
 //	node_absence_causes.go  why a member does not respond
 //	election_causes.go      why no candidate wins

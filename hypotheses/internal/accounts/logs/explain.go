@@ -34,6 +34,8 @@ type explanation struct {
 
 	// These are set if the causes amount to a known mistake in the use of a library.
 	mistake, says, remedy string
+
+	stretch *model.Stretch // the code in which the messages end; may be nil
 }
 
 // explainers lists the explainers, the most specific first.
@@ -45,6 +47,7 @@ var explainers = []func(symptom) explanation{
 	explainAbsences,
 	explainUnapplied,
 	explainWaiters,
+	explainByHandOvers,
 	func(x symptom) explanation { return x.observed },
 	explainEntries,
 	explainVacancies,
@@ -84,6 +87,7 @@ func explain(x symptom) (all explanation) {
 	for _, explainer := range explainers {
 		all = all.and(explainer(x))
 	}
+	all.causes = withoutSettledGuesses(all.causes)
 	if x.in.options.Journal != nil {
 		all.causes = slices.DeleteFunc(all.causes, x.in.restatesJournal)
 	}
@@ -93,6 +97,7 @@ func explain(x symptom) (all explanation) {
 // and returns e, followed by what another explanation adds.
 func (e explanation) and(other explanation) explanation {
 	e.causes = check.AppendNewCauses(slices.Clip(e.causes), other.causes...)
+	e.stretch = cmp.Or(e.stretch, other.stretch)
 	if e.mistake == "" {
 		e.mistake, e.says, e.remedy = other.mistake, other.says, other.remedy
 	}
@@ -102,6 +107,9 @@ func (e explanation) and(other explanation) explanation {
 // withExplanation returns an episode with its causes, their lines and their remedy.
 func withExplanation(e model.Episode, in *input, why explanation) model.Episode {
 	e.Causes = in.withKinds(why.causes)
+	if why.mistake == "" && fitsStretch(e.Causes) {
+		e.Stretch = why.stretch
+	}
 	if len(e.Causes) == 0 {
 		return e
 	}

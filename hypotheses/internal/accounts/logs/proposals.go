@@ -205,10 +205,18 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 		return causes.TransferInProgress
 	case known && role.Role != model.Follower && role.Role != model.UnknownRole:
 		return ""
+	case createsNothingAfter(p): // its loop would log the loss of its leader, and may have stopped
+		return ""
 	case role.Lead != 0 && role.Lead != l.Node, role.Lead == 0 && hearsLeader(l, int(role.At), p.I):
 		return causes.ForwardingDisabled
 	}
 	return ""
+}
+
+// createsNothingAfter reports whether a node logs the messages of each Ready, and none after a line.
+func createsNothingAfter(p timeline.Proof) bool {
+	_, hi := p.Lane.Bounds()
+	return p.Lane.Shows(model.Created) > 0 && p.Lane.Count(model.Created, p.I, hi) == 0
 }
 
 // hearsLeader reports whether another node's appends or heartbeats arrive between two positions. In logs without state

@@ -45,6 +45,7 @@ type basis struct {
 	absences    []absence          // of the members that do not respond
 	unapplied   []applyStall       // of the nodes that do not apply, the one for which clients wait first
 	waiters     []timeline.Proof   // the lines of clients that are never notified
+	handOvers   []handOver         // at which writes end, if no ledger follows them
 	recalled    *explanation       // of a disturbance, whose lines are released as soon as it is explained
 	violation   *violation         // that blocks the writes
 	LeaderTerms []model.Term       // of the leaders that were stuck, or whose loss began the elections

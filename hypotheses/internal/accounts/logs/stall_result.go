@@ -104,6 +104,12 @@ func (c *stalledEntry) findAssumption() string {
 		return "the leader raises its match index with each acknowledgement"
 	}
 
+	// A program that logs what the library creates and gets does so for every message.
+	handOvers := c.findHandOvers()
+	if len(handOvers) > 0 && !slices.ContainsFunc(handOvers, func(h handOver) bool { return h.cause.name == "" }) {
+		return ""
+	}
+
 	for _, p := range c.blocked {
 		if assumption := p.Marks[p.Stop].Absence.Assumes(); assumption != "" {
 			return assumption

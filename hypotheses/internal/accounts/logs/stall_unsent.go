@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -64,6 +65,10 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 		r.LeaderTerms = []model.Term{f.Tenure.Term}
 	}
 
+	if stopped := in.findStoppedLeader(f.Tenure); stopped != nil && !f.Next.OK() {
+		r.handOvers, r.Causes = stopped, nil
+	}
+
 	if l := f.Tenure.Lane; !f.Next.OK() && !showsLoop(l) {
 		// A log of messages alone does not show that the node still takes itself for the leader.
 		commit, _ := l.CommitAt(f.Tenure.End)
@@ -71,6 +76,32 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 	}
 	return in.restOn(in.confirm(r, catalogue.NoBroadcast), proof,
 		say.Format("a message from leader {} after its proposals", say.ID(in, leader)))
+}
+
+// judgeStoppedLeader returns the span of a leader that takes writes after its Ready loop has stopped. "created message" shows that within
+// an election timeout, which is sooner than a freeze counts.
+func (in *input) judgeStoppedLeader() []*span {
+	ten := in.lastTenure()
+	if ten == nil || ten.Term < in.lastLeaderTerm() {
+		return nil
+	}
+	stopped := in.findStoppedLeader(ten)
+	if stopped == nil || stopped[0].isLikely {
+		return nil
+	}
+
+	last := stopped[0].passed
+	_, hi := ten.Lane.Bounds()
+	proposal, ok := ten.Lane.First(model.Proposing, last.I, hi)
+	if !ok {
+		return nil
+	}
+
+	r := in.newSpan(check.Down, proposal, ten.Term, say.Format("leader {} of term {} receives a proposal, and sends nothing after that",
+		say.ID(in, ten.Leader), sayTenure(ten)))
+	r.Leader, r.LeaderTerms, r.handOvers = new(in.NodeName(ten.Leader)), []model.Term{ten.Term}, stopped
+	return in.restOn(in.confirm(r, catalogue.NoBroadcast), in.prove(expectAfter(last, timeline.LineOf(model.Created), 1)),
+		say.Format("a message from leader {} after its proposals", say.ID(in, ten.Leader)))
 }
 
 func showsLoop(l *timeline.Lane) bool { return l.Shows(model.Ready)+l.Shows(model.State) > 0 }
@@ -128,6 +159,13 @@ func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 		r.To = momentAt(u.Next)
 	} else if ten.End < hi {
 		r.To = momentAt(ten.Lane.Proof(ten.End))
+	}
+
+	if u.First.Kind() == model.Proposing {
+		r.handOvers = []handOver{{passed: u.First, missed: stage.Sending, missedType: model.MsgApp, missedOn: ten.Leader}}
+		if ten.Lane.Shows(model.Created) > 0 {
+			r.handOvers[0].missed = stage.Created
+		}
 	}
 
 	r.ruleOutOthers(catalogue.ProposalDropped)
