@@ -54,7 +54,7 @@ func openDisk(path string, sync bool) (*boltDisk, error) {
 
 func (d *boltDisk) close() error { return d.db.Close() }
 
-func (d *boltDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, error) {
+func (d *boltDisk) openGroup(group string, k persisted) (groupDisk, error) {
 	s := boltGroup{d.db, []byte(group)}
 	return s, d.db.Update(func(tx *bbolt.Tx) error {
 		if tx.Bucket(s.group) != nil {
@@ -67,7 +67,6 @@ func (d *boltDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, er
 		if _, err := b.CreateBucket(keyEntries); err != nil {
 			return err
 		}
-		k := bootstrapState(conf)
 		return cmp.Or(put(b, keySnapshot, &k.snap), put(b, keyConfState, &k.conf),
 			put(b, keyHardState, &k.hard), b.Put(keyApplied, bigEndian(k.applied)))
 	})

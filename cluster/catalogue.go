@@ -246,6 +246,14 @@ func catalogue() []FaultInfo {
 			inject: func(s *injection) { s.loseBefore("on", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
 		{
+			Name: "commit-0", Doc: "the cluster boots without a snapshot; votes pass, and appends are created and never sent",
+			Params:  []Param{on("all", "the nodes that drop appends"), paramGroup},
+			Verdict: model.Fault, Hypothesis: "no-broadcast", Causes: []string{"dropped-before-send", "ready-not-drained"},
+			Example: "commit-0", perGroup: true,
+			build:  func(_ *Fault, o *options) { o.bootsEmpty = true },
+			inject: func(s *injection) { s.loseBefore("on", raftpb.MsgApp, raftpb.MsgSnap) },
+		},
+		{
 			Name: "progress-paused", Doc: "the leader keeps its followers paused in Probe: they are reported unreachable, " +
 				"one append is dropped before the transport, and the heartbeat responses that would resume them are not stepped",
 			Params: []Param{on("followers", "the followers that stay paused"), paramGroup},

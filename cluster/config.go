@@ -106,11 +106,20 @@ type options struct {
 	maxInflight, queue          int
 	maxUncommitted              uint64
 	noForwarding                bool
+	bootsEmpty                  bool // a new group has its voters, and no snapshot or entry
 	watchTicks                  bool // late ticks are logged
 	tls                         bool
 	votersOf                    func(id uint64) []uint64
 	raftID                      func(id uint64) uint64
 	truth                       *truth
+}
+
+// bootstrapOf is the state with which a node is bootstrapped.
+func (o *options) bootstrapOf(id uint64) persisted {
+	if o.bootsEmpty {
+		return persisted{conf: o.confOf(id)}
+	}
+	return bootstrapState(o.confOf(id))
 }
 
 // confOf is the configuration with which a node is bootstrapped.

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	statement "github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -17,9 +18,10 @@ import (
 // An eventLog writes the events of one group on one node. It is safe for concurrent use, but only the Ready loop may call
 // status and ready. Payloads are never logged.
 type eventLog struct {
-	sink  *hostSink
-	node  uint64
-	group string
+	sink   *hostSink
+	node   uint64
+	group  string
+	commit uint64 // the last one stated
 
 	mu       sync.Mutex
 	config   *model.Config // the last one written
@@ -46,6 +48,9 @@ func (l *eventLog) write(events ...*model.Event) {
 
 // boot logs the state that a group starts with. first and last are the bounds of storage.
 func (l *eventLog) boot(hs raftpb.HardState, cs raftpb.ConfState, first, last, applied uint64) {
+	l.commit = hs.Commit
+	l.state(statement.Starting, "term", hs.Term, "last_index", last, "voters", cs.Voters, "learners", cs.Learners)
+
 	config := configOf(cs)
 	l.mu.Lock()
 	l.config, l.unstable.commit = config, hs.Commit
@@ -145,6 +150,8 @@ func (l *eventLog) stored(rd raft.Ready) {
 
 // configured logs the configuration that the entry at index has put in force.
 func (l *eventLog) configured(cs raftpb.ConfState, index uint64) {
+	l.state(statement.MembershipChanged, "voters", cs.Voters, "learners", cs.Learners, "outgoing_voters", cs.VotersOutgoing)
+
 	config := configOf(cs)
 	l.mu.Lock()
 	l.config = config
@@ -155,6 +162,7 @@ func (l *eventLog) configured(cs raftpb.ConfState, index uint64) {
 
 // role logs a change of the node's role, or of the leader that it knows.
 func (l *eventLog) role(from, to raft.StateType, term, lead uint64) {
+	l.state(statement.RoleChanged, "role", to.String(), "term", term)
 	l.write(&model.Event{
 		Kind: model.RoleChanged, Set: model.HasRole | model.HasOldRole | model.HasTerm | model.HasLead,
 		OldRole: roles[from], Role: roles[to], Message: model.Message{Term: model.Term(term)}, Lead: model.NodeID(lead),
@@ -183,6 +191,8 @@ func (l *eventLog) sendFailed(m raftpb.Message, err error) {
 		return
 	}
 
+	l.state(statement.SendFailed, "peer", m.To, "type", m.Type.String(), "error", err)
+
 	e := messageEvent(model.SendFailed, m)
 	e.Set |= model.HasPeer
 	e.Peer = e.To
@@ -191,6 +201,7 @@ func (l *eventLog) sendFailed(m raftpb.Message, err error) {
 
 func (l *eventLog) received(m raftpb.Message) {
 	if !l.isLocal(m) {
+		l.state(statement.Received, "raft", header(m))
 		l.write(messageEvent(model.Received, m))
 	}
 }
@@ -202,10 +213,12 @@ func (l *eventLog) stepFailed(m raftpb.Message, err error) {
 }
 
 func (l *eventLog) proposing(size int) {
+	l.state(statement.Proposing)
 	l.write(&model.Event{Kind: model.Proposing, Set: model.HasSize, Size: uint64(size)})
 }
 
 func (l *eventLog) proposed(e *raftpb.Entry) {
+	l.state(statement.Proposed, "index", e.Index, "term", e.Term)
 	l.write(&model.Event{
 		Kind: model.Proposed, Set: model.HasIndex | model.HasTerm | model.HasSize,
 		Message: position(e.Index, e.Term), Size: uint64(len(e.Data)),
@@ -213,20 +226,33 @@ func (l *eventLog) proposed(e *raftpb.Entry) {
 }
 
 func (l *eventLog) proposalDropped(size int, err error) {
+	l.state(statement.ProposalFailed, "error", err)
 	l.write(withText(err.Error(), &model.Event{Kind: model.ProposalDropped, Set: model.HasSize, Size: uint64(size)}))
 }
 
 // waited logs how long a client waited for the entry at index, which is 0 if unknown.
 func (l *eventLog) waited(outcome model.Kind, index uint64, took time.Duration) {
+	var fields []any
+	if index > 0 {
+		fields = []any{"index", index}
+	}
+	if outcome == model.Replied {
+		l.state(statement.ProposalDone, fields...)
+	} else {
+		l.state(statement.ProposalFailed, append(fields, "error", "timeout")...)
+	}
+
 	l.write(withIndex(index, &model.Event{Kind: outcome, Set: model.HasDuration, Duration: took}))
 }
 
 // applied logs that all entries up to index are applied, count of them just now.
 func (l *eventLog) applied(index, count uint64) {
+	l.state(statement.Applied, "index", index)
 	l.write(&model.Event{Kind: model.Applied, Set: model.HasIndex | model.HasCount, Message: position(index, 0), Count: count})
 }
 
 func (l *eventLog) applyFailed(err error) {
+	l.warn("failed to apply entry", "error", err)
 	l.write(withText(err.Error(), &model.Event{Kind: model.ApplyFailed, Set: model.HasIndex}))
 }
 
@@ -240,15 +266,19 @@ func (l *eventLog) slow(operation string, took time.Duration) {
 }
 
 func (l *eventLog) storageFailed(err error) {
+	l.warn("failed to persist entries", "error", err)
 	l.write(withText(err.Error(), &model.Event{Kind: model.StorageFailed}))
 }
 
 func (l *eventLog) stopped(why string) {
+	l.state(statement.Stopping, "reason", why)
 	l.write(withText(why, &model.Event{Kind: model.Stopped}))
 }
 
 // panicked logs a fatal panic. The indexes in Raft's panic about a lost log become fields too.
 func (l *eventLog) panicked(text string) {
+	l.warn("panic: " + text)
+
 	e := withText(text, &model.Event{Kind: model.Panicked})
 	scan := func(key string, field model.Field, index *model.Index) {
 		_, rest, _ := strings.Cut(text, key)

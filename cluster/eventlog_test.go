@@ -20,7 +20,7 @@ func (k *keeper) Emit(e *model.Event) { *k = append(*k, *e) }
 // keptLog returns the log of node 1, and what it writes.
 func keptLog() (*eventLog, *keeper) {
 	kept := &keeper{}
-	return newEventLog(&hostSink{&cluster{o: &options{}}, &host{}, kept}, 1, "g"), kept
+	return newEventLog(&hostSink{c: &cluster{o: &options{}}, host: &host{}, sink: kept}, 1, "g"), kept
 }
 
 func TestLogRowHasOnlyKnownFields(t *testing.T) {

@@ -63,9 +63,9 @@ func (r *memDisks) empty(id uint64) error {
 
 func (d memDisk) close() error { return nil }
 
-func (d memDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, error) {
+func (d memDisk) openGroup(group string, first persisted) (groupDisk, error) {
 	if d[group] == nil {
-		d[group] = &memGroup{persisted: bootstrapState(conf)}
+		d[group] = &memGroup{persisted: first}
 	}
 	return d[group], nil
 }

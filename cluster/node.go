@@ -581,6 +581,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 	if own := n.host.clusterID.Load(); clusterID != own {
 		err = fmt.Errorf("cluster ID mismatch: the message is of cluster %x, this node of cluster %x", clusterID, own)
 		if d != nil {
+			d.log.refused(err)
 			d.stepFailed(m, err)
 		}
 		return refused(codes.FailedPrecondition, err)
@@ -588,6 +589,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 
 	if err != nil {
 		newEventLog(n.sink, n.host.raft, group).write(withText(err.Error(), &model.Event{Kind: model.StepFailed}))
+		n.log.refused(err)
 		n.logTransport(group, slog.LevelWarn, "failed to process raft message: %v", err)
 		return refused(codes.InvalidArgument, err)
 	}
@@ -602,6 +604,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 	for _, f := range n.host.hooks.steps.all() {
 		ok, err := (*f)(group, m)
 		if err != nil {
+			d.log.stepped(m, err)
 			d.stepFailed(m, err)
 		}
 		if !ok {

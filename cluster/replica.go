@@ -78,7 +78,7 @@ type replica struct {
 
 // newReplica opens the group on disk and logs its boot state.
 func newReplica(e env, id uint64, group string, o *options, h *hooks, log *eventLog, d disk) (*replica, error) {
-	s, applied, state, err := openStore(d, group, o.confOf(id))
+	s, applied, state, err := openStore(d, group, o.bootstrapOf(id))
 	if err != nil {
 		return nil, err
 	}
@@ -162,8 +162,15 @@ func (r *replica) step(m raftpb.Message) {
 		err = r.rn.Step(m)
 	}
 
+	r.log.stepped(m, err)
 	if err != nil {
 		r.stepFailed(m, err)
+	}
+
+	if m.Type == raftpb.MsgAppResp && !r.log.isLocal(m) && r.log.states() {
+		if p, leads := r.rn.Status().Progress[m.From]; leads {
+			r.log.progress(m.From, p)
+		}
 	}
 }
 
@@ -222,6 +229,8 @@ func (r *replica) ready() error {
 
 		r.log.ready(rd)
 		r.follow(rd)
+		r.log.created(rd)
+		r.log.committed(rd.HardState.Commit)
 		if r.o.AsyncWrites {
 			if err := r.handOut(rd); err != nil {
 				return err
@@ -337,6 +346,7 @@ func (r *replica) transmit(m raftpb.Message, line int) error {
 		return nil
 	}
 
+	r.log.sending(m)
 	r.env.logTransport(r.group, slog.LevelInfo, "send %v", described(m))
 	if err := r.handOver(m, id); err != nil {
 		r.env.lost(id, Refused, err)

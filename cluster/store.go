@@ -12,7 +12,7 @@ import (
 // A disk holds a node's persistent state for each group.
 type disk interface {
 	// openGroup opens the group's storage, or bootstraps it with conf.
-	openGroup(group string, conf raftpb.ConfState) (groupDisk, error)
+	openGroup(group string, first persisted) (groupDisk, error)
 	close() error
 }
 
@@ -66,10 +66,10 @@ type store struct {
 	wrongTerm func(index, term uint64) uint64
 }
 
-// openStore loads the group, or bootstraps it with the configuration.
-func openStore(d disk, group string, conf raftpb.ConfState) (s *store, applied uint64, state []byte, err error) {
+// openStore loads the group, or bootstraps it with the state first.
+func openStore(d disk, group string, first persisted) (s *store, applied uint64, state []byte, err error) {
 	s = &store{}
-	if s.groupDisk, err = d.openGroup(group, conf); err == nil {
+	if s.groupDisk, err = d.openGroup(group, first); err == nil {
 		applied, state, err = s.reload()
 	}
 	if err != nil {
@@ -86,7 +86,10 @@ func (s *store) reload() (applied uint64, state []byte, err error) {
 	}
 
 	mem := raft.NewMemoryStorage()
-	if err := cmp.Or(mem.ApplySnapshot(k.snap), mem.SetHardState(k.hard), mem.Append(k.entries)); err != nil {
+	if !raft.IsEmptySnap(k.snap) {
+		err = mem.ApplySnapshot(k.snap)
+	}
+	if err := cmp.Or(err, mem.SetHardState(k.hard), mem.Append(k.entries)); err != nil {
 		return 0, nil, err
 	}
 

@@ -28,7 +28,7 @@ func keepsWhatItServes(t *testing.T, d disk) {
 	rapid.Check(t, func(t *rapid.T) {
 		groups++
 		group := string(rune('a'+groups%26)) + string(bigEndian(uint64(groups)))
-		s, applied, _, err := openStore(d, group, raftpb.ConfState{Voters: []uint64{1, 2, 3}})
+		s, applied, _, err := openStore(d, group, bootstrapState(raftpb.ConfState{Voters: []uint64{1, 2, 3}}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -68,7 +68,7 @@ func keepsWhatItServes(t *testing.T, d disk) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			again, wasApplied, wasState, err := openStore(d, group, raftpb.ConfState{})
+			again, wasApplied, wasState, err := openStore(d, group, bootstrapState(raftpb.ConfState{}))
 			if err != nil {
 				t.Fatal(err)
 			}

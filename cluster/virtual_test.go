@@ -136,6 +136,14 @@ var virtualStages = []stage{
 				t.Errorf("%d proposals are made", n)
 			}
 		}},
+	{fault: "commit-0", until: func(w *observer) bool { return w.lost(Withheld, raftpb.MsgApp) && w.fates(TimedOut) > 5 },
+		check: func(t testing.TB, w *observer, _ *Outcome) {
+			for _, b := range w.c.hosts {
+				if commit := w.now(b.id).Commit; commit != 0 {
+					t.Errorf("node %d has commit index %d", b.id, commit)
+				}
+			}
+		}},
 	{fault: "burst", until: func(w *observer) bool { return w.fates(Committed) > 60 }},
 	{fault: "lost-heartbeat", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgHeartbeat) }},
 	{fault: "lost-append", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgApp) }},

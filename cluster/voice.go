@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"path"
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/eventlog"
@@ -15,16 +17,17 @@ type Voice int
 
 // The voices.
 const (
-	Events    Voice = iota // raftdiag's events as JSON lines
-	ReadyLoop              // the Ready-loop text
-	Transport              // each message where it is sent and received, and the errors there
-	Mixed                  // the Ready-loop text and the lines of the library's logger
+	Events     Voice = iota // raftdiag's events as JSON lines
+	ReadyLoop               // the Ready-loop text
+	Transport               // each message where it is sent and received, and the errors there
+	Mixed                   // the Ready-loop text and the lines of the library's logger
+	Statements              // the documented statements, with log/slog
 )
 
 // Voices lists all voices.
-func Voices() []Voice { return []Voice{Events, ReadyLoop, Transport, Mixed} }
+func Voices() []Voice { return []Voice{Statements, Events, ReadyLoop, Transport, Mixed} }
 
-// String is the voice's name: events, readyloop, transport or mixed.
+// String is the voice's name: statements, events, readyloop, transport or mixed.
 func (v Voice) String() string {
 	switch v {
 	case ReadyLoop:
@@ -33,6 +36,8 @@ func (v Voice) String() string {
 		return "transport"
 	case Mixed:
 		return "mixed"
+	case Statements:
+		return "statements"
 	}
 	return "events"
 }
@@ -44,17 +49,54 @@ func ParseVoice(s string) (Voice, error) {
 			return v, nil
 		}
 	}
-	return Events, fmt.Errorf("unknown voice %q (hint: events, readyloop, transport or mixed)", s)
+	return Events, fmt.Errorf("unknown voice %q (hint: statements, events, readyloop, transport or mixed)", s)
 }
 
 // Hides returns why logs in this voice cannot show the failure point of the
 // named fault, or "" if they can. The reasons follow from what the fault does
 // and what the voice prints, not from any diagnosis.
 func (v Voice) Hides(fault string) string {
-	if v != Transport {
-		return ""
+	switch v {
+	case Transport:
+		return hiddenFromTransport(fault)
+	case Statements:
+		return hiddenFromStatements(fault)
 	}
+	return ""
+}
 
+// HidesCause reports whether logs in this voice show where the named fault stops a write, and not why.
+func (v Voice) HidesCause(fault string) bool {
+	switch v {
+	case Transport: // messages do not show why a process held one back
+		return true
+	case Statements: // none has the leader's own log, or the class of an error
+		return slices.Contains([]string{"log-regressed", "leader-unmatched", "quota-exceeded"}, fault)
+	}
+	return false
+}
+
+func hiddenFromStatements(fault string) string {
+	switch fault {
+	case "not-leader":
+		return "a correct follower may refuse writes too"
+	case "empty-voters":
+		return "a correct node has no voters either, before its bootstrap"
+	case "messages-lost", "log-mismatch":
+		return "the messages are gone from the Ready before its first statement"
+	case "wrong-quorum":
+		return "no statement shows the voters that the library counts"
+	case "leader-stalled":
+		return "another node leads before a write of the stalled one is overdue"
+	case "slow-disk", "overloaded", "flapping-link":
+		return "every write succeeds in time, and no statement has the duration of a step"
+	case "snapshot-loop":
+		return "no statement shows that a snapshot is installed"
+	}
+	return ""
+}
+
+func hiddenFromTransport(fault string) string {
 	switch fault {
 	case "forwarding-disabled", "not-leader", "quota-exceeded":
 		return "the proposal is rejected before it becomes a message"
@@ -72,12 +114,12 @@ func (v Voice) Hides(fault string) string {
 	return ""
 }
 
-// sink returns nil for Transport, whose lines are not events: logTransport writes them.
+// sink returns nil for Transport and Statements, whose lines are not events.
 func (v Voice) sink(w io.Writer) eventlog.Sink {
 	switch v {
 	case ReadyLoop, Mixed:
 		return eventlog.Text(w, false)
-	case Transport:
+	case Transport, Statements:
 		return nil
 	}
 	return eventlog.Slog(slog.New(slog.NewJSONHandler(w, nil)))
@@ -85,10 +127,24 @@ func (v Voice) sink(w io.Writer) eventlog.Sink {
 
 // voice returns the sink of a host's log.
 func (c *cluster) voice(b *host, w io.Writer) *hostSink {
-	if c.o.Sink != nil {
-		return &hostSink{c, b, c.o.Sink(b.id, w)}
+	s := &hostSink{c: c, host: b}
+	switch {
+	case c.o.Sink != nil:
+		s.sink = c.o.Sink(b.id, w)
+	case c.o.Voice == Statements:
+		s.statements = slog.NewJSONHandler(w, &slog.HandlerOptions{AddSource: true, ReplaceAttr: shortenSource})
+	default:
+		s.sink = c.o.Voice.sink(w)
 	}
-	return &hostSink{c, b, c.o.Voice.sink(w)}
+	return s
+}
+
+// shortenSource names a file by its path in the repository, wherever the program was built.
+func shortenSource(_ []string, a slog.Attr) slog.Attr {
+	if source, ok := a.Value.Any().(*slog.Source); ok {
+		a.Value = slog.AnyValue(&slog.Source{File: "cluster/" + path.Base(source.File), Line: source.Line})
+	}
+	return a
 }
 
 // A hostSink writes events with the time of a host's clock.
@@ -96,6 +152,8 @@ type hostSink struct {
 	c    *cluster
 	host *host
 	sink eventlog.Sink
+
+	statements slog.Handler // nil in any other voice
 }
 
 func (s *hostSink) enabled() bool { return s.sink != nil && s.sink.Enabled() }
@@ -109,7 +167,7 @@ func (s *hostSink) write(events []*model.Event) {
 	}
 
 	for _, e := range events {
-		e.Time = model.Stamp(time.Now().UnixNano() + s.host.skew.Load())
+		e.Time = s.now()
 	}
 
 	// On the real clock, the groups of a node write concurrently.
@@ -122,16 +180,25 @@ func (s *hostSink) write(events []*model.Event) {
 	}
 }
 
-// writeVirtual writes e on the virtual clock, where each line takes a microsecond. It records the line numbers of sent messages.
-func (s *hostSink) writeVirtual(e *model.Event) {
+// now returns the time of the next line. On the virtual clock, each line takes a microsecond.
+func (s *hostSink) now() model.Stamp {
 	b := s.host
+	if s.c.o.Virtual == nil {
+		return model.Stamp(time.Now().UnixNano() + b.skew.Load())
+	}
+
 	b.lastLineAt = max(b.lastLineAt+int64(time.Microsecond), s.c.clock.Now().UnixNano())
 	at := time.Unix(0, b.lastLineAt).UTC()
 	if f := s.c.o.Virtual.Clock; f != nil {
 		at = f(b.id, at)
 	}
+	return model.Stamp(at.UnixNano() + b.skew.Load())
+}
 
-	e.Time = model.Stamp(at.UnixNano() + b.skew.Load())
+// writeVirtual writes e on the virtual clock. It records the line numbers of sent messages.
+func (s *hostSink) writeVirtual(e *model.Event) {
+	b := s.host
+	e.Time = s.now()
 	sent := e.Kind == model.Sent
 	before := b.out.count()
 	s.sink.Emit(e)

@@ -44,6 +44,9 @@ type fullReport struct {
 	main  head
 	group *model.Group // that is being written
 
+	// isBelowFirstPage is set for the fold of a post-mortem, which adds only what its first page has neither said nor drawn.
+	isBelowFirstPage bool
+
 	// These record what was written.
 	quoted     map[model.Position]bool
 	said       map[sentence]bool

@@ -50,7 +50,9 @@ func (f *fullReport) writeGroup(g *model.Group, k groupClass) {
 		f.writeEvidence(allowed.Evidence, maxQuotes)
 	}
 
-	if e != nil {
+	if f.isOnFirstPage(h, e) {
+		f.writeRestOfEpisode(h, e)
+	} else if e != nil {
 		f.writeEpisode(h, e)
 	}
 
@@ -60,6 +62,10 @@ func (f *fullReport) writeGroup(g *model.Group, k groupClass) {
 		f.writeLeaders(g)
 		f.writeNodes(g)
 		f.writeBreaches(g)
+	}
+
+	asksForLogs := !f.isBelowFirstPage || !isSettled(h.answer)
+	if asksForLogs && (g.Verdict != model.Healthy || isOnly) {
 		f.writeUntested(g)
 	}
 
@@ -67,7 +73,9 @@ func (f *fullReport) writeGroup(g *model.Group, k groupClass) {
 		f.writeLatency(screen.ListLatencies(g))
 	}
 
-	f.writeMissingEvidence(g)
+	if asksForLogs {
+		f.writeMissingEvidence(g)
+	}
 	for i, n := range g.Notes[:min(len(g.Notes), maxNotes)] {
 		if i == 0 {
 			f.title("Notes")
@@ -76,6 +84,45 @@ func (f *fullReport) writeGroup(g *model.Group, k groupClass) {
 		f.writeEvidence(n.Evidence, 2)
 	}
 	f.leftOut(len(g.Notes) - maxNotes)
+}
+
+// isSettled reports whether no further statement would change an answer, which may be nil: it is a breach, or a fault at a known point.
+func isSettled(a *model.Answer) bool {
+	return a != nil && (a.Unsafe || a.FailurePoint != nil && a.State != model.Open)
+}
+
+// isOnFirstPage reports whether e, which may be nil, is the stall that the headline and the rows of a post-mortem locate.
+func (f *fullReport) isOnFirstPage(h head, e *model.Episode) bool {
+	isOfHeadline := e != nil && h.group == f.main.group && e == answer.FindStall(h.answer, h.group)
+	return f.isBelowFirstPage && isOfHeadline && isSettled(h.answer) && answer.FollowsEntry(e)
+}
+
+// writeRestOfEpisode is writeEpisode for that stall: its start, the lines that are not quoted yet, and the other causes.
+func (f *fullReport) writeRestOfEpisode(h head, e *model.Episode) {
+	if len(h.group.Episodes) > 1 { // it follows the list of all
+		f.title("Incident: " + episodeTitle(e))
+	}
+	f.paragraph(append([]span{styled(strong, "Impact:"), styled(normal, describeImpact(e)+", from")}, describeSpan(e)...)...)
+
+	var lines []model.Quote
+	for _, x := range sortedPlaces(e.Followers) {
+		lines = append(lines, x.Evidence...)
+	}
+
+	isAnswers := func(c model.Cause) bool { return c.Name == deref(h.answer.Cause) }
+	if i := slices.IndexFunc(e.Causes, isAnswers); i >= 0 {
+		lines = slices.Concat(e.Causes[i].Evidence, lines)
+		if e.Stretch == nil { // otherwise the first page has these details
+			f.writeSentence(e.Causes[i].Summary)
+		}
+	}
+	f.writeEvidence(lines, 2*maxQuotes)
+
+	for i, c := range e.Causes {
+		if !isAnswers(c) {
+			f.writeCause(h, e, &e.Causes[i])
+		}
+	}
 }
 
 // describedEpisode returns the episode that the full report describes, or nil: that of the screen if a list has the others, and else

@@ -205,7 +205,7 @@ func (d *document) inline(spans []span) string {
 		if sp.tone == place {
 			source = sp.at.Source
 			sp.text = positionSpan(d.relative(source), sp.at.Line).text
-		} else if source != "" {
+		} else if source != "" && source != "-" {
 			sp.text = strings.ReplaceAll(sp.text, source, d.relative(source))
 		}
 
@@ -225,6 +225,9 @@ func (d *document) inline(spans []span) string {
 // relative returns the path of a file from the directory of the inputs. Of another absolute path, such as that of a test's
 // output beside its trace, it returns the last element.
 func (d *document) relative(source string) string {
+	if source == "-" {
+		return "stdin"
+	}
 	if rest, ok := strings.CutPrefix(source, d.dir); ok && d.dir != "" {
 		return rest
 	}
@@ -257,12 +260,7 @@ func (d *document) head(s *screen.Screen) {
 		d.addBlocks(strings.Join(lines, "  \n")) // two spaces break the line
 	}
 
-	if c := s.Code; c != nil {
-		d.code(c, codeContext)
-		for i := range c.Others {
-			d.code(&c.Others[i], 0)
-		}
-	}
+	d.excerpts(s.Code)
 
 	var rows [][]span
 	for _, h := range s.Hypotheses {
@@ -281,6 +279,18 @@ func (d *document) head(s *screen.Screen) {
 	if w := s.Witness; w != nil {
 		d.paragraph(styled(strong, w.Title))
 		d.table(screen.WitnessColumns, witnessRows(w.Rows))
+	}
+}
+
+// excerpts writes the code of a screen, which may be nil.
+func (d *document) excerpts(c *screen.Code) {
+	if c == nil {
+		return
+	}
+
+	d.code(c, codeContext)
+	for i := range c.Others {
+		d.code(&c.Others[i], 0)
 	}
 }
 

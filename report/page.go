@@ -55,6 +55,10 @@ type Options struct {
 	StuckWrite *WritePath
 	// Scenes are the findings that PostMortem draws. All but the headline's are folded. It may be nil.
 	Scenes *[]model.Scene
+	// Origin is the command that wrote the logs, which PostMortem shows in place of their names. It may be empty.
+	Origin string
+	// Unkept is set for PostMortem if the logs cannot be read again.
+	Unkept *UnkeptInput
 }
 
 // A Linker provides the URLs of inputs.

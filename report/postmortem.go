@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"path"
@@ -18,15 +17,15 @@ import (
 // maxOpenProcedure is how many lines of Markdown the next step may take outside the fold: half a page.
 const maxOpenProcedure = 25
 
-// PostMortem writes about one page of Markdown: the first screen with its source excerpt, the timeline of o.StuckWrite, the scene
-// of the headline's finding, and the command that o.Arguments complete. Other incidents and the rest follow in one fold.
+// PostMortem writes about one page of Markdown: the first screen, one line on the run, the source excerpt, one diagram of the finding,
+// and the command that o.Arguments complete. Other incidents and the rest follow in one fold.
 //
 // Paths are relative to the directory that the inputs share. All text that may come from logs is escaped or formatted as
 // code. The document has at most 65,536 characters, so that it fits into a GitHub comment, and lists the sections that were
 // truncated.
 func PostMortem(w io.Writer, r *model.Report, o Options) error {
 	if !r.ShowsPayloads {
-		r, o.StuckWrite = redact.HideCredentials(r), redact.HideCredentials(o.StuckWrite)
+		r, o.StuckWrite, o.Unkept = redact.HideCredentials(r), redact.HideCredentials(o.StuckWrite), redact.HideCredentials(o.Unkept)
 	}
 
 	var scenes []model.Scene
@@ -36,6 +35,7 @@ func PostMortem(w io.Writer, r *model.Report, o Options) error {
 
 	d := &document{dir: screen.SharedDir(r.Inputs), names: screen.WithHexIDs(nil, r)}
 	f := newFullReport(d, r)
+	f.isBelowFirstPage = true
 
 	s := f.screen(screen.Options{})
 	if s == nil {
@@ -44,14 +44,20 @@ func PostMortem(w io.Writer, r *model.Report, o Options) error {
 		writeFirstPage(d, f, s)
 	}
 
-	d.timeline(o.StuckWrite)
+	d.run(r, o)
+	if s != nil {
+		d.excerpts(s.Code)
+	}
+
+	// A scene is drawn for a finding that the path of one write does not show.
 	if len(scenes) > 0 && !scenes[0].IsSecondary {
 		d.scene(&scenes[0])
 		scenes = scenes[1:]
+	} else {
+		d.timeline(o.StuckWrite)
+		o.StuckWrite = nil
 	}
-	if o.Arguments != "" {
-		d.command("Reproduce:", cmp.Or(o.Command, "raftdiag analyze")+" "+o.Arguments)
-	}
+	d.reproduction(r, o)
 
 	d.writeBlock("<details><summary>Full report</summary>")
 	if s != nil {
@@ -64,6 +70,7 @@ func PostMortem(w io.Writer, r *model.Report, o Options) error {
 			f.writeIncidents(s.Incidents)
 		}
 	}
+	d.timeline(o.StuckWrite)
 	for i := range scenes {
 		d.scene(&scenes[i])
 	}
@@ -81,7 +88,9 @@ func PostMortem(w io.Writer, r *model.Report, o Options) error {
 
 // writeFirstPage writes the parts of the first screen. f records them, so that the fold does not repeat them.
 func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
-	d.head(s)
+	withoutCode := *s
+	withoutCode.Code = nil
+	d.head(&withoutCode)
 
 	if evidence := f.takeEvidence(firstEvidence(s)); len(evidence) > 0 {
 		// Each run of a test has a temporary directory, and the answer is about one run.

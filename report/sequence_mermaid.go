@@ -10,7 +10,7 @@ import (
 )
 
 // sequence writes a diagram as Mermaid, which GitHub and GitLab draw. Mermaid has one column of time, so the committed write is
-// above the stuck one. The finding follows as text, for readers without a renderer.
+// above the stuck one.
 func (d *document) sequence(title string, x *sequence.Diagram) {
 	var nodes []string
 	for _, w := range slices.Backward(x.Writes) {
@@ -45,10 +45,8 @@ func (d *document) sequence(title string, x *sequence.Diagram) {
 		}
 	}
 
+	// The headline has the finding.
 	caption := escapeMarkdown(d.names.Replace(strings.Join(x.Notes, " ")))
-	if x.Finding != "" {
-		caption = strings.TrimSpace("**" + escapeMarkdown(d.names.Replace(x.Finding)) + "** " + caption)
-	}
 	d.addBlocks(strings.TrimSpace("**" + title + "**\n```mermaid\n" + strings.Join(lines, "\n") + "\n```\n" + caption))
 }
 

@@ -27,7 +27,10 @@ func drawMermaid(t *testing.T, w *report.WritePath) string {
 		t.Fatal(err)
 	}
 	_, rest, _ := strings.Cut(b.String(), "```mermaid\n")
-	diagram, _, _ := strings.Cut(rest, "\n```\n**H3 no delivery")
+	diagram, below, _ := strings.Cut(rest, "\n```\n")
+	if strings.Contains(below, "H3 no delivery") {
+		t.Errorf("the caption repeats the finding: %s", below)
+	}
 	return diagram
 }
 

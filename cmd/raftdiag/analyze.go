@@ -240,6 +240,8 @@ type analyzeExtras struct {
 	keepInput     string
 	showsPayloads bool
 
+	origin string // the command that wrote the logs, if it is ours
+
 	areLogsTemporary bool // they are removed at the end, so no output may offer a command that reads them
 }
 
@@ -269,6 +271,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	q.ShowsPayloads = x.showsPayloads
 	pods := loadPods(q, stderr)
 	var minimalErr error
+	var surroundings []model.Quote
 	var r *model.Report
 	tests, release, err := testrun.DiagnoseOutputs(ctx, &q, evidenceOut)
 	defer release()
@@ -325,6 +328,9 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 				report.ShowPayloads(rep)
 			}
 
+			if hasFormat(outs, "markdown") && (x.areLogsTemporary || repeatArguments(q, w) == "") {
+				surroundings = listSurroundings(r, rep)
+			}
 			if draws {
 				pods.Rewrite(rep)
 				traffic = listTraffic(r, q.Groups, since, until)
@@ -387,7 +393,13 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	if x.areLogsTemporary {
 		o.Command, o.Arguments, o.Links = "", "", nil
 	}
-	o.SourceRoot = q.Module.Root
+	if o.Arguments == "" && q.Redactor == nil { // a line that no rule has read may have any name in it
+		o.Unkept = &report.UnkeptInput{Lines: surroundings, Keep: "--keep-input FILE"}
+		if x.areLogsTemporary {
+			o.Unkept.Keep = x.origin + " --keep DIR"
+		}
+	}
+	o.Origin, o.SourceRoot = x.origin, q.Module.Root
 	q.AddDrawings(&o, whole)
 	if q.Redactor != nil {
 		o.Links, o.Files, o.SourceRoot = nil, nil, "" // these would reveal the paths of the logs

@@ -109,7 +109,7 @@ receives truth.json, which records what happened to every message and proposal.`
 	flags.StringArrayVar(&faults, "fault", nil, "`FAULT` to inject, as NAME or NAME:key=value,... (repeatable; see --list-faults)")
 	flags.DurationVar(&c.Duration, "for", 0, "how long to run (default until interrupted)")
 	flags.StringVar(&out, "out", "", "`DIR` for the logs, one file per node (default stdout)")
-	flags.StringVar(&voice, "voice", cluster.Events.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
+	flags.StringVar(&voice, "voice", cluster.Statements.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
 	flags.BoolVar(&c.PreVote, "pre-vote", false, "enable PreVote: campaign only if a majority would vote")
 	flags.BoolVar(&c.CheckQuorum, "check-quorum", false, "enable CheckQuorum: a leader steps down when it loses contact with a majority")
 	flags.BoolVar(&c.AsyncWrites, "async-writes", false, "write to storage and apply entries asynchronously")

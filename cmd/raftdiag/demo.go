@@ -49,10 +49,15 @@ path takes the place of the demo's screen on standard output.
 
 FAULT is the name of a fault (see raftdiag cluster --list-faults) with optional
 parameters, or the name or ID of a hypothesis. The default is ` + cluster.Default + `.
-With --voice transport, only the verdict and the failure point are compared.`,
+commit-0 is a cluster whose commit index never leaves 0.
+
+The nodes log the statements of "raftdiag explain logging etcd-raft", or events for
+the few faults that those cannot show. With --voice transport, only the verdict and
+the failure point are compared.`,
 		Example: `  raftdiag demo
   raftdiag demo -o html=demo.html
   raftdiag demo H1
+  raftdiag demo commit-0
   raftdiag demo no-response --voice readyloop
   raftdiag demo H1 --voice transport
   raftdiag demo --keep logs/ && raftdiag timeline logs/`,
@@ -84,13 +89,14 @@ With --voice transport, only the verdict and the failure point are compared.`,
 			if d.config.Voice, err = parseVoice(voice); err != nil {
 				return err
 			}
+			if !cmd.Flags().Changed("voice") {
+				d.config.Voice = defaultVoice(d.info.Name)
+			}
 			if reason := d.config.Voice.Hides(d.info.Name); reason != "" {
 				return exit.Usagef("--voice %s cannot show %s: %s (hint: --voice readyloop)", voice, d.info.Name, reason)
 			}
 
-			if d.config.Voice == cluster.Transport {
-				d.info.Causes = nil // messages show where an entry stopped, not why a process held it back
-			}
+			d.expectFrom(d.config.Voice)
 			if d.config.Duration <= 0 {
 				return exit.Usagef("--for must be greater than 0 (hint: omit it to use the default)")
 			}
@@ -115,7 +121,7 @@ With --voice transport, only the verdict and the failure point are compared.`,
 	flags := cmd.Flags()
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs; a few faults need longer, and get that by default")
 	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
-	flags.StringVar(&voice, "voice", cluster.Events.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
+	flags.StringVar(&voice, "voice", cluster.Statements.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
 	payloadsFlag(cmd, &d.showsPayloads)
 	colorFlags(cmd, &d.color)
 	complete(cmd, "voice", voiceNames())
@@ -176,7 +182,7 @@ func demoNames() []string {
 var showcases = map[string]string{
 	causes.NoResponse:      causes.AnswerNotSent,
 	causes.NoDelivery:      "drop-responses",
-	causes.NoQuorum:        causes.DeadVoters,
+	causes.NoQuorum:        causes.ProgressUninitialised,
 	causes.NoCommitAdvance: causes.LogRegressed,
 }
 
@@ -292,7 +298,7 @@ func (d *demo) diagnose(ctx context.Context, dir string,
 	// The reports are those of analyze. The logs are small, so reading them twice costs little.
 	q := analysis.Query{Inputs: logs, ShowsPayloads: d.showsPayloads}
 	if len(reports) > 0 {
-		x := analyzeExtras{showsPayloads: d.showsPayloads, areLogsTemporary: d.keep == ""}
+		x := analyzeExtras{showsPayloads: d.showsPayloads, areLogsTemporary: d.keep == "", origin: strings.TrimSpace("raftdiag demo " + d.repeat)}
 		if err := runAnalyze(ctx, q, window{}, reports, "", failNever, stdout, stderr, true, d.color, x); err != nil {
 			return nil, nil, err
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 )
 
@@ -18,6 +19,9 @@ type staging struct {
 var stagings = map[string]staging{
 	// The node deposes a leader about every 1.5 s, and it takes three times to show a pattern.
 	causes.DisruptiveNode: {duration: 12 * time.Second},
+
+	// A loop that has sent few heartbeats counts as stopped only after five seconds.
+	causes.ReadyNotDrained: {duration: 8 * time.Second},
 
 	// A first election may take three seconds in a healthy cluster.
 	"late-addresses": {params: "for=5s", duration: 8 * time.Second},
@@ -47,4 +51,27 @@ func (d *demo) stage() {
 
 	d.config.Duration = cmp.Or(s.duration, demoTime)
 	d.info.Causes = slices.Concat(d.info.Causes, s.causes)
+}
+
+// defaultVoice returns the documented statements, or the events for a fault that those cannot show.
+func defaultVoice(fault string) cluster.Voice {
+	if cluster.Statements.Hides(fault) != "" {
+		return cluster.Events
+	}
+	return cluster.Statements
+}
+
+// expectFrom adapts the expected causes to what a voice shows.
+func (d *demo) expectFrom(voice cluster.Voice) {
+	blamesStep := slices.Contains(d.info.Causes, causes.StepError) || slices.Contains(d.info.Causes, causes.ProgressUninitialised)
+
+	switch {
+	case voice.HidesCause(d.info.Name):
+		d.info.Causes = nil
+	case voice != cluster.Statements:
+	case blamesStep: // "stepped message" tells the program from the library
+		d.info.Causes = slices.Concat(d.info.Causes, []string{causes.NotStepped})
+	case slices.Contains(d.info.Causes, causes.LeaderStalled), slices.Contains(d.info.Causes, causes.LoopStalled):
+		d.info.Causes = slices.Concat(d.info.Causes, []string{causes.ReadyLoopStopped})
+	}
 }

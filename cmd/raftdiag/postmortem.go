@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"io"
 	"os"
 	"regexp"
@@ -35,4 +36,25 @@ func relativeTo(dir, arguments string) string {
 		return arguments
 	}
 	return below.ReplaceAllString(arguments, "$1$2$3")
+}
+
+// listSurroundings returns the lines around the evidence of a report, with that, in the order of their logs.
+func listSurroundings(logs *analysis.Logs, r *model.Report) (lines []model.Quote) {
+	const around = 3
+	if r.Answer == nil {
+		return nil
+	}
+
+	for _, q := range r.Answer.Proof {
+		for n := max(q.Line-around, 1); n <= q.Line+around; n++ {
+			if text := logs.Text(model.Position{Source: q.Source, Line: n}); text != "" {
+				lines = append(lines, model.Quote{Source: q.Source, Line: n, Text: text, Masked: logs.MaskMapped(text), ShowsPayload: r.ShowsPayloads})
+			}
+		}
+	}
+
+	slices.SortFunc(lines, func(a, b model.Quote) int {
+		return cmp.Or(cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
+	})
+	return slices.Compact(lines)
 }

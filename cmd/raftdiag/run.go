@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/model"
@@ -127,6 +128,10 @@ through a pipe, so the command may turn off colour.`,
 				if err := refuseOverwritingInputs(outs, inputs); err != nil { // the command has written its logs by now
 					return err
 				}
+				if q.Redactor == nil {
+					o.Origin = shell.Join(args)
+				}
+				o.Version = versionString()
 				return writeAll(outs, io.Discard, o, func(format string, w io.Writer, o report.Options) error {
 					if format == "html" && drawn != nil {
 						return picture.Write(w, drawn)

@@ -187,7 +187,12 @@ func (x *telling) compareMarkdown(text string) {
 	page, _, _ := strings.Cut(rest, "```mermaid")
 	x.compareText("Markdown", page)
 	if e := answer.FindStall(x.report.Answer, x.group); x.write.IsStuck() && x.write.Sequence != nil && e != nil && e.Index != nil {
-		x.wantEqual("Markdown: leader", submatch(`participant n0 as leader (\S+)`, rest), *e.Leader)
+		x.wantEqual("Markdown: leader", submatch(`participant n0 as leader (\S+)`, text), *e.Leader)
+	}
+
+	// Beside the scene of a finding, the write's diagram is in the fold.
+	if strings.Contains(rest, "```mermaid") && strings.Contains(rest, "│") {
+		x.Errorf("the first page has two diagrams:\n%s", rest)
 	}
 }
 

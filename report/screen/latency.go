@@ -182,7 +182,7 @@ func explainSteps(l *model.Latency) string {
 	add(has(model.NetworkStep.Includes),
 		"Network is the round trip minus the follower's time, and includes any queue before a logged receipt.")
 	add(has(func(s model.LatencyStep) bool { return strings.Contains(string(s), "+") }), "The logs do not separate steps joined by +.")
-	add(l.StartsAtSend, "Proposals are not logged, so times begin with the first append.")
+	add(l.StartsAtSend, "The leader logs no proposal for most writes, so their times begin with the first append.")
 	add(int64(l.Measured) < l.Writes, fmt.Sprintf("Measured on %s of %s writes.", phrase.Count(l.Measured), phrase.Count(l.Writes)))
 	return strings.Join(notes, " ")
 }
