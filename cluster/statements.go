@@ -16,7 +16,9 @@ import (
 // the statements for which the other voices have no event. The methods in eventlog.go log the rest.
 
 // state logs a statement, with the code that called the method of l as its source.
-func (l *eventLog) state(s *statement.Stage, fields ...any) { l.logRecord(slog.LevelInfo, s.Text, fields) }
+func (l *eventLog) state(s *statement.Stage, fields ...any) {
+	l.logRecord(slog.LevelInfo, s.Text, fields)
+}
 
 // warn is state for an error that has no statement, in the program's own words.
 func (l *eventLog) warn(text string, fields ...any) { l.logRecord(slog.LevelError, text, fields) }
