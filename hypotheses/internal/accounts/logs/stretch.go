@@ -90,7 +90,7 @@ func (in *input) describeStretch(all []handOver) *model.Stretch {
 // adviseOnStretch returns the step for a stretch, which has everything else.
 func (in *input) adviseOnStretch(s *model.Stretch, passed *stage.Stage, h handOver) string {
 	from, nodes := saySite(&s.Passed), say.Named(s.Passed.Nodes)
-	hint := say.Part(in.word(hintFor(passed, h)))
+	hint := say.Part(in.word(hintFor(passed, h, in.shows.IsOnReadyLibrary())))
 
 	var step string
 	switch {
@@ -111,8 +111,8 @@ func (in *input) adviseOnStretch(s *model.Stretch, passed *stage.Stage, h handOv
 	return step
 }
 
-// hintFor says what to look for in the stretch of a program on a library.
-func hintFor(passed *stage.Stage, h handOver) string {
+// hintFor says what to look for in a stretch.
+func hintFor(passed *stage.Stage, h handOver, hasReadyLoop bool) string {
 	switch {
 	case h.missed == nil:
 		return "Look for a path that skips {Advance}, returns or blocks."
@@ -122,6 +122,8 @@ func hintFor(passed *stage.Stage, h handOver) string {
 		return "Look for what makes {Step} return the quoted error."
 	case passed == stage.Proposing && h.missed == stage.Created:
 		return "Check that each write reaches {Propose}, and log its error."
+	case passed == stage.Proposing && hasReadyLoop:
+		return "Check that each write reaches {Propose}, and each message of a Ready the transport."
 	case passed == stage.Stepped && h.missed != stage.Sending:
 		return "Check that {Step} gets the message unchanged, on the node and the group that it is for."
 	}
