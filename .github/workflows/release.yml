@@ -22,7 +22,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.x # go.mod names the first patch, which lacks the later fixes
+          go-version: 1.27.x # go.mod names the first patch, which lacks the later fixes
           check-latest: true
       - run: make release VERSION="$TAG"
       - name: the program runs

@@ -89,7 +89,7 @@ func readOwnKV(examples string) (*subject, error) {
 		s.files[name] = bytes.ReplaceAll(tracing.ReplaceAll(text, nil), []byte("from, term := "), []byte("_, term := "))
 	}
 
-	s.files["go.mod"] = []byte("module github.com/raftdiag/raftdiag/examples\n\ngo 1.26.0\n")
+	s.files["go.mod"] = []byte("module github.com/raftdiag/raftdiag/examples\n\ngo 1.27.0\n")
 	return s, nil
 }
 

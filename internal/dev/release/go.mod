@@ -1,12 +1,12 @@
 module github.com/raftdiag/raftdiag/internal/dev/release
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/blakesmith/ar v0.0.0-20190502131153-809d4375e1fb
 	github.com/goreleaser/nfpm/v2 v2.46.3
-	github.com/ulikunitz/xz v0.5.15
-	go.yaml.in/yaml/v3 v3.0.4
+	github.com/ulikunitz/xz v0.5.18
+	go.yaml.in/yaml/v3 v3.0.6
 	golang.org/x/mod v0.44.0
 )
 
