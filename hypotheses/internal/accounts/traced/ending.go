@@ -15,6 +15,7 @@ type Ending struct {
 	committedIn model.Term // the term in which a node first reached the highest commit index
 	faulted     []string   // the nodes that the test is recorded to have disconnected or stopped
 	hasMajority bool       // without those
+	leading     []string   // the nodes that have not stepped down
 	heardIn     int64      // the highest term in which a node has just had responses from a majority
 }
 
@@ -27,6 +28,10 @@ func (r *run) ending() (end Ending) {
 	for _, l := range r.last.Lanes {
 		if r.isFaulted(l) {
 			end.faulted = append(end.faulted, r.NodeName(l.Node))
+		}
+
+		if role, _ := l.RoleAt(l.End().I + 1); role.Role == model.Leader {
+			end.leading = append(end.leading, r.NodeName(l.Node))
 		}
 
 		if newest := r.log.Of(l.Node).Since(r.log.End - 2*patience); r.hasMajority(newest) {
@@ -62,8 +67,9 @@ func (r *run) hasMajority(lines recent.Lines) bool {
 }
 
 // NeedsElection reports whether the leader of the stall e has been left behind by a connected majority, which should elect its own.
+// A leader that has learnt of the later term is not cut off from it.
 func (end Ending) NeedsElection(e *model.Episode) bool {
-	return e.Leader != nil && e.Term != nil && end.heardIn > int64(*e.Term)
+	return e.Leader != nil && e.Term != nil && slices.Contains(end.leading, *e.Leader) && end.heardIn > int64(*e.Term)
 }
 
 // HasHealed reports whether a later leader committed after the stall e.
