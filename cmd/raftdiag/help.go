@@ -97,7 +97,7 @@ func writeShortHelp(w io.Writer, cmd *cobra.Command) {
 
 	writeSection(w, "Commands", list.String())
 	if cmd.HasParent() {
-		writeSection(w, "Flags", selectFlags(cmd, commonFlags[cmd.Name()]).FlagUsagesWrapped(helpWidth))
+		writeSection(w, "Flags", describeFlags(selectFlags(cmd, commonFlags[cmd.Name()])))
 	}
 
 	examples := strings.Split(cmd.Example, "\n")
@@ -129,7 +129,7 @@ func writeLongHelp(w io.Writer, cmd *cobra.Command) {
 		writeSection(w, "More commands", others.String())
 	}
 
-	writeSection(w, "Flags", cmd.LocalFlags().FlagUsagesWrapped(helpWidth))
+	writeSection(w, "Flags", describeFlags(cmd.LocalFlags()))
 	writeSection(w, "Examples", cmd.Example)
 	if cmd.HasAvailableSubCommands() {
 		fmt.Fprintf(w, "\nRun \"%s COMMAND -h\" for a summary, or --help for details.\n", cmd.CommandPath())
@@ -165,6 +165,20 @@ func nameCommands(g commandGroup) string {
 		names = append(names, c.Name())
 	}
 	return wrapText(strings.Join(names, ", "), fmt.Sprintf("  %-13s", g.title))
+}
+
+// describeFlags returns the rows of some flags. pflag adds [=true|false] to each switch that it recognises, so it gets a plain value.
+func describeFlags(flags *pflag.FlagSet) string {
+	plain := pflag.NewFlagSet("", pflag.ContinueOnError)
+	plain.SortFlags = flags.SortFlags
+	flags.VisitAll(func(f *pflag.Flag) {
+		row := *f
+		if f.Value.Type() == "bool" {
+			row.Value = struct{ pflag.Value }{f.Value}
+		}
+		plain.AddFlag(&row)
+	})
+	return plain.FlagUsagesWrapped(helpWidth)
 }
 
 // selectFlags returns the named flags of cmd in that order. Without names it returns all but --help.

@@ -85,8 +85,25 @@ func SplitLongWords(text string, width int) string {
 	words := strings.Split(text, " ")
 	for i, word := range words {
 		if len(word) > width { // no character is wider than its bytes
-			words[i] = strings.ReplaceAll(ansi.Hardwrap(word, width, true), "\n", " ")
+			words[i] = splitWord(word, width)
 		}
 	}
 	return strings.Join(words, " ")
+}
+
+// splitWord is ansi.Hardwrap for plain text. That function takes a digit for one column, even if it begins an emoji.
+func splitWord(word string, width int) string {
+	var split strings.Builder
+	used := 0
+	for word != "" {
+		character, columns := ansi.FirstGraphemeCluster(word, ansi.GraphemeWidth)
+		if used > 0 && used+columns > width {
+			split.WriteByte(' ')
+			used = 0
+		}
+
+		split.WriteString(character)
+		word, used = word[len(character):], used+columns
+	}
+	return split.String()
 }
