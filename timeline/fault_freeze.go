@@ -60,7 +60,7 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 				return
 			}
 
-			f.Tenure = l.tenureAt(f.Last.I)
+			f.Tenure = l.TenureAt(f.Last.I)
 			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != model.Leader {
 				return
 			}

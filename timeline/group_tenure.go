@@ -29,8 +29,8 @@ func (t *Timeline) CommitThrough(term model.Term) model.Index {
 	return highest[len(t.tenures)-len(t.tenuresAfter(term))]
 }
 
-// tenureAt returns the tenure of the lane that holds position i, or nil.
-func (l *Lane) tenureAt(i int) *Tenure {
+// TenureAt returns the tenure of the lane that holds position i, or nil.
+func (l *Lane) TenureAt(i int) *Tenure {
 	k := sort.Search(len(l.tenures), func(k int) bool { return l.tenures[k].Begin > i }) - 1
 	if k < 0 || i >= l.tenures[k].End {
 		return nil
@@ -373,7 +373,7 @@ func (ten *Tenure) highestAccept(n model.NodeID) *record {
 
 	// Each incident asks about the tenure up to its own time, so all of them share one list.
 	end := ten.End
-	if whole := l.tenureAt(ten.Begin); whole != nil && whole.Begin == ten.Begin {
+	if whole := l.TenureAt(ten.Begin); whole != nil && whole.Begin == ten.Begin {
 		end = max(end, whole.End)
 	}
 

@@ -150,7 +150,7 @@ func (l *Lane) printsCommitAsFollower() bool {
 	if l.statesCommit || k[model.Ready]+k[model.LogRow]+k[model.HardStateSaved]+k[model.EntryCommitted] > 0 {
 		return true
 	}
-	return slices.ContainsFunc(l.byKind[model.Committed], func(i int32) bool { return l.tenureAt(int(i)) == nil })
+	return slices.ContainsFunc(l.byKind[model.Committed], func(i int32) bool { return l.TenureAt(int(i)) == nil })
 }
 
 // printsCommit reports whether the lane has lines of its own for the commit index,

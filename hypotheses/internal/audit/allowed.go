@@ -32,9 +32,9 @@ func (n *node) inheritAllowance(old *process) {
 
 // noteExcess reads a commit. One outside of any handler accuses nobody, since its message may have no line.
 func (n *node) noteExcess(l *line, commit int64) {
-	switch isFollower := n.reign == nil && !n.claimsLead; {
+	switch {
 	case commit <= n.allowed, n.excess.at.OK():
-	case isFollower && l.Kind == model.Committed && n.owesReply():
+	case l.Kind == model.Committed && !l.leads() && n.owesReply():
 		n.excess = sighting{commit, l.at}
 	default:
 		n.allowed = commit
@@ -103,7 +103,7 @@ func (n *node) showsEachAllowance(commit sighting, reply *line) bool {
 // be left from an earlier leader, and committing those is harmless only if they happen to be the present leader's too.
 func (n *node) checkJustified(l *line, commit int64) {
 	log, justified := n.lastEntry(), max(n.justified, n.snapshot)
-	if !log.at.OK() || n.reign != nil || n.claimsLead || !n.leader.at.OK() || n.mayBeTold {
+	if !log.at.OK() || l.leads() || !n.leader.at.OK() || n.mayBeTold {
 		n.justified = max(justified, commit)
 		return
 	}

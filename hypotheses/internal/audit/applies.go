@@ -193,7 +193,7 @@ func (n *node) commitTo(l *line, commit int64) {
 	case n.reign != nil && n.showsReceivedAppends && n.commitsAsLeader(commit, l.at.I):
 		n.commitAsLeader(l, commit)
 		n.confirmed = max(n.confirmed, commit)
-	case n.claimsLead, n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
+	case l.leads(), n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
 		n.confirmed = max(n.confirmed, commit)
 	case n.reign == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
 		n.unconfirmed = sighting{commit, l.at}
@@ -324,7 +324,7 @@ func (r *run) checkOlderEntries(g *reign) {
 	first := g.replacesFrom()
 	for _, lane := range r.timeline.Lanes {
 		x, isKnown := r.olderEntries[ballot{lane.Node, g.term}]
-		if !isKnown || x.applied.index < first.value || x.held.at.Event().To != g.lane.Node {
+		if !isKnown || x.applied.index < first.value || x.held.at.Event().To != g.Leader {
 			continue
 		}
 

@@ -98,6 +98,7 @@ type run struct {
 	grants         []grant
 	forwarded      []followerLine // successes; see noteForwardedAnswer
 	strayWrites    []strayWrite
+	heardTerms     []heardTerm
 	receiptsFirst  map[*timeline.Lane]bool // see receiptOrder
 	rivals         []rivalry               // that a follower hears
 	configs        map[*timeline.Lane][]timeline.Proof

@@ -121,7 +121,7 @@ func (r *run) checkLateAnswer(old *reign, later []*reign) {
 
 	for _, g := range later {
 		first := g.replacesFrom()
-		if g.term > old.term && first.value <= min(answer.value, g.commit.value-r.commitSlack()) && areOfOneCluster(g.lane, old.lane) {
+		if g.term > old.term && first.value <= min(answer.value, g.commit.value-r.commitSlack()) && areOfOneCluster(g.Lane, old.Lane) {
 			r.blameReplacedAnswer(old, entry{g.term, first.value, first.at}, hasOtherEntries)
 			return
 		}
@@ -130,7 +130,7 @@ func (r *run) checkLateAnswer(old *reign, later []*reign) {
 	// A leader need not log its empty entry, but any node may apply that.
 	for _, term := range slices.Sorted(maps.Keys(r.committedTerms)) {
 		low := r.committedTerms[term].low
-		if term > old.term && low.value <= answer.value && !r.hasReusedTerms && areOfOneCluster(low.at.Lane, old.lane) {
+		if term > old.term && low.value <= answer.value && !r.hasReusedTerms && areOfOneCluster(low.at.Lane, old.Lane) {
 			r.blameReplacedAnswer(old, entry{term, low.value, low.at}, isOfLaterTerm)
 			return
 		}
@@ -168,7 +168,7 @@ func (r *run) blameLostAnswer(old *reign, replacement entry) {
 	write, replaced := mark(old.lateProposal, "the write"), mark(replacement.at, isOfLaterTerm)
 	r.blameAs("an acknowledged write was lost: entry {index} was replaced", WriteLost, answer, replacement.term, values,
 		write, replaced, mark(answer, "acknowledged"))
-	r.report(Breach{invariant: replacedAnswer, Basis: model.ProvenBasis, Nodes: []model.NodeID{old.lane.Node}, At: answer,
+	r.report(Breach{invariant: replacedAnswer, Basis: model.ProvenBasis, Nodes: []model.NodeID{old.Leader}, At: answer,
 		Term: model.Term(replacement.term), Lines: []MarkedLine{write, replaced, mark(answer, "should fail")}, values: values,
 		wording: "{node} acknowledged write {index} after it had applied an entry of term {term} in its place"})
 }

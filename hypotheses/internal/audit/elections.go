@@ -48,23 +48,6 @@ var minorityLeader = &invariant{
 	Says: "{node} acted as the leader of term {term} with {votes} of {voters} votes",
 }
 
-// unelectedLeader is broken where a node leads a term that it has only heard of:
-//
-//	received message peer=2 type=AppendEntriesReply term=5 success=false
-//	sending message  peer=2 type=AppendEntries term=5
-var unelectedLeader = &invariant{
-	Rule: &rule.Rule{
-		Name: "unelected-leader", Part: rules.StepDownPart, IsMust: true, IsUnsafe: true,
-		Title: "stop leading when the term changes",
-		Step: "Become a follower whenever the term changes, and check the role under the lock before taking a command or building " +
-			"a request",
-		Paper: "figure 2, rules for all servers",
-	},
-	OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
-	Severity: Unsafe, Violation: causes.MinorityLeader,
-	Says: "{node} acted as the leader of term {term} without campaigning for it",
-}
-
 // A campaign is a node's attempt to win one term.
 type campaign struct {
 	entry       // the end of the log, as its first request states it
@@ -236,33 +219,14 @@ func (r *run) shareVoters(a, b *timeline.Tenure) bool {
 	return reaches(a, b) || reaches(b, a)
 }
 
-// checkUnelected blames a leader that has only heard of its term, if its log would have shown a campaign.
-func (r *run) checkUnelected(g *reign) {
-	noCampaign := r.proveComplete(g.heard.I, g.firstSend)
-	if !noCampaign.OK() {
-		return
-	}
-
-	b := Breach{invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
-		values: say.Values{"term": say.Term(g.firstSend, g.term)},
-		Lines:  []MarkedLine{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
-
-	stepDown, _ := g.lane.Last(model.RoleChanged, g.firstSend.I)
-	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Leader {
-		b.Site = stepDown
-	}
-	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Follower && !r.IsOnLibrary {
-		b.Lines[0] = mark(stepDown, "it steps down")
-		b.step = "Stop the heartbeat timer and the replication tasks on every path that steps down, " +
-			"and check the role under the lock before building a request (Raft figure 2, rules for all servers)."
-	}
-	r.report(b.given(noCampaign))
-}
-
 // checkElections checks that each leader has won its term.
 func (r *run) checkElections() {
 	if r.sharesTerms || !r.logs(timeline.In, model.MsgVoteResp) || !r.logs(timeline.Out, model.MsgVote) {
 		return
+	}
+
+	for _, h := range r.heardTerms {
+		r.checkUnelected(h)
 	}
 
 	for _, g := range r.reigns {
@@ -271,29 +235,21 @@ func (r *run) checkElections() {
 			continue
 		}
 
-		// With one voter, there is no campaign to log.
 		voters := r.fewestVoters(leads)
-		switch c := r.campaigns[ballot{g.lane.Node, g.term}]; {
-		case len(voters) < 2:
-		case c == nil && g.heard.OK() && !r.hasAnyVote(g, voters):
-			r.checkUnelected(g)
-		case c != nil && c.isFromStart && c.at.I < leads.I:
+		c := r.campaigns[ballot{g.Leader, g.term}]
+		if len(voters) > 1 && c != nil && c.isFromStart && c.at.I < leads.I {
 			r.checkVoteCount(g, c, voters)
 		}
 	}
 }
 
-func (r *run) hasAnyVote(g *reign, voters []model.NodeID) bool {
-	return slices.ContainsFunc(voters, func(v model.NodeID) bool { return r.votes[ballot{v, g.term}].candidate == g.lane.Node })
-}
-
 // checkVoteCount counts a vote if either end has its line, or if the voter's log is missing and it has not refused.
 func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 	supporters := slices.Clone(c.granted)
-	addNode(&supporters, g.lane.Node)
+	addNode(&supporters, g.Leader)
 	for _, v := range voters {
 		isUnseen := r.timeline.Lane(v) == nil && !slices.Contains(c.refused, v)
-		if isUnseen || r.votes[ballot{v, g.term}].candidate == g.lane.Node {
+		if isUnseen || r.votes[ballot{v, g.term}].candidate == g.Leader {
 			addNode(&supporters, v)
 		}
 	}
@@ -309,7 +265,7 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 			mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first"))
 
 		b.Site = c.claim.at
-		if !c.claim.at.OK() && (r.hasEachStep || g.lane.Shows(model.RoleChanged) > 0) {
+		if !c.claim.at.OK() && (r.hasEachStep || g.Lane.Shows(model.RoleChanged) > 0) {
 			b.Advice = candidateSends
 		}
 		r.report(b.given(noVote))

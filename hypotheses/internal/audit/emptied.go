@@ -43,7 +43,7 @@ func (r *run) checkEmptyRestart(previous *Result) {
 	writes := 0
 	for _, g := range previous.reigns {
 		had.raise(g.acknowledged.value, g.acknowledged.at)
-		if g.firstWrite.at.OK() || g.lane.Shows(model.Proposing) > 0 { // otherwise only a library's own entries have committed
+		if g.firstWrite.at.OK() || g.Lane.Shows(model.Proposing) > 0 { // otherwise only a library's own entries have committed
 			had.raise(g.commit.value, g.commit.at)
 		}
 		count, _ := g.countWrites(0)

@@ -50,7 +50,7 @@ func (r *run) checkForwardedAnswers() {
 	early := map[model.NodeID]int{}
 	for _, answer := range r.forwarded {
 		k := slices.IndexFunc(r.reigns, func(g *reign) bool { return g.term == answer.term })
-		if k < 0 || r.reigns[k].lane == answer.at.Lane {
+		if k < 0 || r.reigns[k].Lane == answer.at.Lane {
 			continue
 		}
 
@@ -66,7 +66,7 @@ func (r *run) checkForwardedAnswers() {
 
 		early[follower]++
 		if early[follower] >= repeated {
-			values := say.Values{"follower": say.ID(r, follower), "leader": say.ID(r, g.lane.Node), "index": answer.asIndex()}
+			values := say.Values{"follower": say.ID(r, follower), "leader": say.ID(r, g.Leader), "index": answer.asIndex()}
 			b := newBreach(EarlyAnswer, answer.at, g.term, values,
 				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
 			r.report(b.saying("follower {follower} acknowledged write {index} before leader {leader} had heard a majority accept it").
@@ -79,18 +79,18 @@ func (r *run) checkForwardedAnswers() {
 // more than the follower had sent until then. The receipt is not OK if there is none, or if the network repeats messages.
 func findNextReply(answer followerLine, g *reign) (sent, received timeline.Proof) {
 	follower := answer.at.Lane
-	replies := timeline.Channel{From: follower.Node, To: g.lane.Node, Type: model.MsgAppResp}
+	replies := timeline.Channel{From: follower.Node, To: g.Leader, Type: model.MsgAppResp}
 	sends := follower.MessagesAround(timeline.Out, replies, model.Term(g.term))
-	receipts := g.lane.MessagesAround(timeline.In, replies, model.Term(g.term))
+	receipts := g.Lane.MessagesAround(timeline.In, replies, model.Term(g.term))
 
 	next, _ := slices.BinarySearch(sends, int32(answer.at.I))
 	if next >= len(receipts) || len(receipts) > len(sends) {
 		return sent, received
 	}
 
-	sent, received = follower.Proof(int(sends[next])), g.lane.Proof(int(receipts[next]))
+	sent, received = follower.Proof(int(sends[next])), g.Lane.Proof(int(receipts[next]))
 	isOfTerm := func(l *timeline.Lane, i int32) bool { return int64(l.Event(int(i)).Term) == g.term }
-	if !isOfTerm(follower, sends[0]) || !isOfTerm(g.lane, receipts[0]) {
+	if !isOfTerm(follower, sends[0]) || !isOfTerm(g.Lane, receipts[0]) {
 		return sent, timeline.Proof{}
 	}
 	return sent, received
@@ -100,9 +100,9 @@ func findNextReply(answer followerLine, g *reign) (sent, received timeline.Proof
 func (r *run) lacksMajority(g *reign, index int64, before timeline.Proof) bool {
 	var l line
 	accepts := map[model.NodeID]bool{} // by peer, from the end
-	copies := map[model.NodeID]bool{g.lane.Node: true}
+	copies := map[model.NodeID]bool{g.Leader: true}
 	for i := before.I - 1; i >= max(g.begin, before.I-longestRound); i-- {
-		switch l.read(g.lane.Proof(i)); {
+		switch l.read(g.Lane.Proof(i)); {
 		case l.commit() >= index, l.Kind == model.Applied && l.index() >= index:
 			return false
 		case l.is(model.Received, model.MsgAppResp) && !l.Reject:
@@ -119,13 +119,13 @@ func (r *run) lacksMajority(g *reign, index int64, before timeline.Proof) bool {
 
 // isOfferedBefore reports whether the last append to some peer before position i reaches an index, as where a proposal is logged late.
 func (r *run) isOfferedBefore(g *reign, index int64, i int) bool {
-	return slices.ContainsFunc(g.lane.Channels(timeline.Out), func(c timeline.Channel) bool {
-		sends := g.lane.Sends(c)
+	return slices.ContainsFunc(g.Lane.Channels(timeline.Out), func(c timeline.Channel) bool {
+		sends := g.Lane.Sends(c)
 		next, _ := slices.BinarySearch(sends, int32(i))
 		if c.Type != model.MsgApp || next == 0 {
 			return false
 		}
-		last := lineAt(g.lane.Proof(int(sends[next-1])))
+		last := lineAt(g.Lane.Proof(int(sends[next-1])))
 		return r.mostEnd(&last) >= index
 	})
 }

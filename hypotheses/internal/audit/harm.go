@@ -164,7 +164,7 @@ func (r *run) checkComplete(g, committer *reign) {
 		return
 	}
 
-	if areOfOneCluster(g.lane, committer.lane) {
+	if areOfOneCluster(g.Lane, committer.Lane) {
 		values := say.Values{"term": say.Term(first.at, g.term), "earlier": say.Term(commit.at, committer.term), "commit": commit.asIndex(),
 			"entries": sayEntries(first, sighting{commit.value - r.commitSlack(), commit.at})}
 		r.blame(leaderIncomplete, first.at, g.term, values,
@@ -175,7 +175,7 @@ func (r *run) checkComplete(g, committer *reign) {
 // checkWritesKept checks that a leader gives no entry of its own the index of a write that has succeeded in an earlier reign.
 func (r *run) checkWritesKept(g, acknowledger *reign, earlier []*reign) {
 	first := g.replacesFrom()
-	if first.value > acknowledger.acknowledged.value || !areOfOneCluster(g.lane, acknowledger.lane) {
+	if first.value > acknowledger.acknowledged.value || !areOfOneCluster(g.Lane, acknowledger.Lane) {
 		return
 	}
 
@@ -189,7 +189,7 @@ func (r *run) checkWritesKept(g, acknowledger *reign, earlier []*reign) {
 	lost, lowest := 0, sighting{value: unbounded}
 	for _, old := range earlier {
 		count, from := old.countWrites(first.value)
-		if old.term < g.term && areOfOneCluster(g.lane, old.lane) {
+		if old.term < g.term && areOfOneCluster(g.Lane, old.Lane) {
 			lost += count
 			if from.value < lowest.value {
 				lowest = from
@@ -230,7 +230,7 @@ func (g *reign) countWrites(from int64) (count int, lowest sighting) {
 	indexes := map[int64]bool{} // a retry succeeds at the same index
 	var l line
 	for _, i := range g.successes {
-		l.read(g.lane.Proof(int(i)))
+		l.read(g.Lane.Proof(int(i)))
 		if index := l.index(); index >= from {
 			indexes[index] = true
 			if index < lowest.value {
@@ -243,7 +243,7 @@ func (g *reign) countWrites(from int64) (count int, lowest sighting) {
 
 // describeAt names a reign by one of its lines.
 func (g *reign) describeAt(namer model.Namer, at timeline.Proof) say.Value {
-	return say.Clause("leader {} of term {}", say.ID(namer, g.lane.Node), say.Term(at, g.term))
+	return say.Clause("leader {} of term {}", say.ID(namer, g.Leader), say.Term(at, g.term))
 }
 
 func sayLost(writes int) say.Value {

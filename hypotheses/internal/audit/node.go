@@ -41,6 +41,7 @@ type process struct {
 	term        sighting // the highest of its lines, pre-votes apart
 	heardTerm   int64    // the highest that it has received, pre-votes apart
 	usedTerm    sighting // the highest with which it has sent or answered an append
+	ledTerm     sighting // the highest with which it has sent a leader's message
 	savedTerm   sighting // the last that a trace shows it to save
 	highest     int64    // the highest index that it can know of
 
@@ -125,6 +126,10 @@ func (r *run) readLog(lane *timeline.Lane) {
 }
 
 func (n *node) visit(l *line) {
+	if n.reign != nil && l.at.I >= n.reign.End {
+		n.reign = nil
+	}
+
 	switch l.Kind {
 	case model.Sent:
 		if l.From == n.id && l.To != 0 {
@@ -238,16 +243,8 @@ func (n *node) visitRole(l *line) {
 	switch {
 	case l.Role == model.Leader:
 		n.mostLast = unbounded
-		n.claimed, n.claimsLead = l.term(), true
 		n.noteClaim(l)
-	case l.Role == model.UnknownRole:
-	case n.reign != nil && (l.term() >= n.reign.term || l.term() == unknown):
-		n.reign, n.claimsLead = nil, false
-	default:
-		n.claimsLead = false
-	}
-
-	if l.Role == model.Candidate && l.term() > n.heardTerm {
+	case l.Role == model.Candidate && l.term() > n.heardTerm:
 		n.ownTerm = l.term()
 	}
 }

@@ -51,15 +51,15 @@ type overlap struct {
 }
 
 func (r *run) checkOverlaps(g *reign) {
-	isReported := r.found[accusation{minorityCommit, g.lane.Node, g.lane.Node}] != nil
+	isReported := r.found[accusation{minorityCommit, g.Leader, g.Leader}] != nil
 	if len(g.overlaps) < repeated || !r.IsOfProgram || isReported {
 		return
 	}
 
 	overlaps := make([]overlap, len(g.overlaps))
-	for _, c := range g.lane.Channels(timeline.Out) {
+	for _, c := range g.Lane.Channels(timeline.Out) {
 		switch {
-		case c.Type == model.MsgSnap && len(g.lane.MessagesAround(timeline.Out, c, model.Term(g.term))) > 0:
+		case c.Type == model.MsgSnap && len(g.Lane.MessagesAround(timeline.Out, c, model.Term(g.term))) > 0:
 			return // its replies cannot be told from those to appends
 		case c.Type == model.MsgApp:
 			r.addLink(overlaps, g, c)
@@ -83,8 +83,8 @@ func (r *run) checkOverlaps(g *reign) {
 // addLink adds what the appends to one peer show of each overlap of a reign.
 func (r *run) addLink(overlaps []overlap, g *reign, c timeline.Channel) {
 	term, follower := model.Term(g.term), r.timeline.Lane(c.To)
-	sends := g.lane.MessagesAround(timeline.Out, c, term)
-	replies := g.lane.MessagesAround(timeline.In, timeline.Channel{From: c.To, To: c.From, Type: model.MsgAppResp}, term)
+	sends := g.Lane.MessagesAround(timeline.Out, c, term)
+	replies := g.Lane.MessagesAround(timeline.In, timeline.Channel{From: c.To, To: c.From, Type: model.MsgAppResp}, term)
 	var receipts []int32
 	if follower != nil {
 		receipts = follower.MessagesAround(timeline.In, c, term)
@@ -93,7 +93,7 @@ func (r *run) addLink(overlaps []overlap, g *reign, c timeline.Channel) {
 	sent, received := 0, 0 // how many appends precede the first with the entry, at each end
 	for k, commit := range g.overlaps {
 		index := commit.value - r.commitSlack()
-		sent = r.skipShortAppends(g.lane, sends, sent, index)
+		sent = r.skipShortAppends(g.Lane, sends, sent, index)
 		if sent == len(sends) || int(sends[sent]) > commit.at.I {
 			continue
 		}
@@ -107,10 +107,10 @@ func (r *run) addLink(overlaps []overlap, g *reign, c timeline.Channel) {
 		}
 
 		// Each duration is on one clock, and begins with the request before that append.
-		waited := elapsed(g.lane, int(sends[sent-1]), commit.at.I) + max(r.timeline.Resolution(), time.Millisecond)
-		isSameStart := headerAt(g.lane, sends[sent-1]) == headerAt(follower, receipts[sent-1])
+		waited := elapsed(g.Lane, int(sends[sent-1]), commit.at.I) + max(r.timeline.Resolution(), time.Millisecond)
+		isSameStart := headerAt(g.Lane, sends[sent-1]) == headerAt(follower, receipts[sent-1])
 		if isSameStart && elapsed(follower, int(receipts[sent-1]), int(receipts[sent])) > farLonger*waited {
-			overlaps[k].request, overlaps[k].arrival = g.lane.Proof(int(sends[sent])), follower.Proof(int(receipts[sent]))
+			overlaps[k].request, overlaps[k].arrival = g.Lane.Proof(int(sends[sent])), follower.Proof(int(receipts[sent]))
 		} else {
 			overlaps[k].copies++
 		}

@@ -32,13 +32,13 @@ var indexReused = &invariant{
 	Says:      "{leader} gave two writes the index {index} in term {term}",
 }
 
-// A reign is what one process did as the leader of one term, until it saw a later one.
+// A reign is what the audit notes about a tenure. It covers the lines that can accuse the leader: from its first message or write, until
+// it hears of another leader or a later term, after which it may step down at any time.
 type reign struct {
-	lane     *timeline.Lane
-	term     int64
-	begin    int
-	campaign *campaign      // may be nil
-	heard    timeline.Proof // the receipt from which it learnt of its own term, if there is one
+	*timeline.Tenure
+	term     int64     // Term, as the audit compares it
+	begin    int       // the position of the first of those lines
+	campaign *campaign // may be nil
 
 	firstSend   timeline.Proof
 	firstAppend sighting // how far its first append reaches at most
@@ -67,7 +67,7 @@ type reign struct {
 	earlyAnswers int  // writes in a row whose success, accept and commit are logged in that order
 }
 
-// openReign begins the reign of a term, unless the node has seen a later one or has led this one before.
+// openReign begins the reign of the tenure that holds a line, unless the node has seen a later term or has led this one before.
 func (n *node) openReign(l *line) {
 	term := l.term()
 	hasLed := n.lastReign != nil && term <= n.lastReign.term
@@ -76,16 +76,16 @@ func (n *node) openReign(l *line) {
 		return
 	}
 
-	g := &reign{lane: n.lane, term: term, begin: l.at.I, base: unbounded}
+	tenure := n.lane.TenureAt(l.at.I)
+	if tenure == nil || int64(tenure.Term) != term {
+		return
+	}
+
+	g := &reign{Tenure: tenure, term: term, begin: l.at.I, base: unbounded}
 	g.isOutOfOrder = term < n.topTerm && !n.hasLateLines
 	n.hasReusedTerms = n.hasReusedTerms || g.isOutOfOrder
 	if c := n.campaign; c != nil && c.ballot.term == term {
 		g.campaign = c
-	}
-	if n.term.value == term && n.term.at.OK() && n.start.OK() {
-		if e := n.term.at.Event(); e.Kind == model.Received && (e.Reject || !e.Type.IsResponse()) {
-			g.heard = n.term.at
-		}
 	}
 	for _, k := range n.links {
 		k.offered, k.accepted, k.unanswered, k.lastOffer = unknown, unknown, 0, timeline.Proof{}
@@ -102,6 +102,7 @@ func (n *node) openReign(l *line) {
 func (n *node) lead(l *line, k *link) {
 	accuses := n.accuses(l.at)
 	if accuses {
+		n.noteHeardTerm(l)
 		n.openReign(l)
 		n.usedTerm.raise(l.term(), l.at)
 	}
@@ -201,9 +202,9 @@ func (n *node) propose(l *line) {
 		put(&n.writes, index, true)
 	}
 
-	switch isClaimed := n.claimsLead && l.term() == n.claimed; {
+	switch tenure := n.lane.TenureAt(l.at.I); {
 	case n.reign != nil:
-	case !isClaimed:
+	case tenure == nil || int64(tenure.Term) != l.term():
 		n.noteStrayWrite(l)
 	case n.isOwn(index): // it may have no follower to send to
 		n.openReign(l)
@@ -254,8 +255,8 @@ type earlySend struct{ proposal, sent sighting }
 // late looks the same, so that takes two commands with its index and its term.
 func (r *run) checkEarlySend(g *reign) {
 	write, sent := g.earlySend.proposal, g.earlySend.sent
-	if write.at.OK() && r.hasDiverged(g.lane.Node, entry{g.term, write.value, write.at}) {
-		r.report(Breach{invariant: indexReused, Advice: indexSentEarly, Nodes: []model.NodeID{g.lane.Node}, At: write.at,
+	if write.at.OK() && r.hasDiverged(g.Leader, entry{g.term, write.value, write.at}) {
+		r.report(Breach{invariant: indexReused, Advice: indexSentEarly, Nodes: []model.NodeID{g.Leader}, At: write.at,
 			Term: model.Term(g.term), wording: "{leader} gave a write the index {index}, which it had already sent in term {term}",
 			values: say.Values{"index": write.asIndex(), "term": say.Term(sent.at, g.term), "sent": sent.asIndex()},
 			Lines:  []MarkedLine{mark(sent.at, "entries up to {sent} are sent"), mark(write.at, "that index again")}})
@@ -287,6 +288,9 @@ func (g *reign) firstOwn() sighting {
 	return sighting{value: unbounded}
 }
 
+// leads reports whether a line is within a tenure, although it may not accuse the leader.
+func (l *line) leads() bool { return l.at.Lane.TenureAt(l.at.I) != nil }
+
 func (r *run) sortReigns() {
 	slices.SortStableFunc(r.reigns, func(a, b *reign) int { return cmp.Compare(a.term, b.term) })
 }
@@ -295,7 +299,7 @@ func (r *run) sortReigns() {
 func (r *run) findReign(ten *timeline.Tenure) *reign {
 	first := sort.Search(len(r.reigns), func(k int) bool { return r.reigns[k].term >= int64(ten.Term) })
 	for _, g := range r.reigns[first:min(first+mostRivals, len(r.reigns))] {
-		if g.term == int64(ten.Term) && g.lane == ten.Lane && g.firstSend.OK() {
+		if g.Tenure == ten && g.firstSend.OK() {
 			return g
 		}
 	}

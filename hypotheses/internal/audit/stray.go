@@ -44,7 +44,7 @@ func (n *node) noteStrayWrite(l *line) {
 
 	// An automatic tracer logs only a write that the program has taken as the leader.
 	isCandidate := n.ownTerm >= n.term.value || len(n.timeline.Nodes) == 1
-	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !isCandidate && !n.claimsLead && n.lastReign == nil {
+	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !isCandidate && !l.leads() && n.lastReign == nil {
 		n.blameAs("{node} accepted write {index} without being the leader", followerAppends, l.at, term,
 			say.Values{"index": l.field(model.HasIndex)}, mark(l.at, "should be refused"))
 	}
@@ -68,7 +68,7 @@ func (r *run) checkStrayWrites() {
 	ahead := map[model.NodeID]int{}
 	for _, w := range r.strayWrites {
 		k, isLed := slices.BinarySearchFunc(r.reigns, w.term, func(g *reign, term int64) int { return cmp.Compare(g.term, term) })
-		if !isLed || r.reigns[k].lane == w.at.Lane {
+		if !isLed || r.reigns[k].Lane == w.at.Lane {
 			continue
 		}
 
@@ -109,11 +109,11 @@ func (r *run) findLeaderBehind(w strayWrite, g *reign) (sent, received timeline.
 	}
 
 	sent, received = findNextReply(w.followerLine, g)
-	if !received.OK() || g.lane.Shows(model.Proposed) == 0 {
+	if !received.OK() || g.Lane.Shows(model.Proposed) == 0 {
 		return sent, timeline.Proof{}
 	}
 
-	proposed, hasProposed := g.lane.Last(model.Proposed, received.I)
+	proposed, hasProposed := g.Lane.Last(model.Proposed, received.I)
 	hasEntry := hasProposed && indexAt(proposed) >= w.index || r.isOfferedBefore(g, w.index, received.I)
 	if hasEntry || !r.isComplete(g.begin, received) || !r.isComplete(w.begin, sent) {
 		return sent, timeline.Proof{}

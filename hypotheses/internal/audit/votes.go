@@ -78,9 +78,6 @@ type voter struct {
 	campaign *campaign
 	leader   entry // the first message from the leader of the highest term
 	leaderID model.NodeID
-
-	claimsLead bool  // by its last role line
-	claimed    int64 // the term of that line
 }
 
 // newVoter returns one that has seen no term, not even term 0.

@@ -1,7 +1,6 @@
 package decision
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
@@ -74,23 +73,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) model.Group {
 	}
 
 	g.Nodes, g.Members = slices.Clone(found.Nodes), slices.Clone(found.Members)
-	markSilentMembers(&g)
 	return g
-}
-
-// markSilentMembers lists a voter as unreachable if an entry still waits for it and it is silent. The table alone takes it for
-// running, or for unknown, if the leader has stopped sending to it.
-func markSilentMembers(g *model.Group) {
-	for _, e := range g.Episodes {
-		for _, f := range e.Followers {
-			if !f.IsSilent || !e.IsOngoing() {
-				continue
-			}
-			if m := g.Members.Find(f.Node); m != nil && !m.Status.IsAbsent() {
-				m.Status, m.Evidence = model.MemberUnreachable, cmp.Or(m.LastLine, m.Evidence)
-			}
-		}
-	}
 }
 
 // sumUp sets the verdict, the hypotheses and the summary of g from the findings that it has kept.

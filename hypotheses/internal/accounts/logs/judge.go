@@ -68,6 +68,10 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		}
 	}
 
+	if slices.ContainsFunc(found.Episodes, func(e model.Episode) bool { return e.IsOngoing() }) {
+		found.Members = found.listMembers(last, found.Episodes)
+	}
+
 	found.Audit, found.EarlySuccess = audits.sumUp(violations, last.owed), audits.earlySuccess
 	for _, v := range violations {
 		found.Violations = append(found.Violations, v.Violation)
@@ -96,12 +100,15 @@ func openLife(lives []*timeline.Timeline, life int, o check.Options, audits *aud
 	return in
 }
 
+// listMembers returns the member table of the last life.
+func (f *Findings) listMembers(in *input, episodes []model.Episode) model.Members {
+	return members.Lanes{Timeline: f.Timeline, Patience: f.Patience, Voters: f.Voters, Nodes: f.Nodes,
+		Silence: in.silentLeader, Episodes: episodes, Journal: in.options.Journal}.Table()
+}
+
 // readMembers fills the member table, and returns the spans that the members' final standings open.
 func (f *Findings) readMembers(in *input) []*span {
-	f.Members = members.Lanes{Timeline: f.Timeline, Patience: f.Patience, Voters: f.Voters, Nodes: f.Nodes, Silence: in.silentLeader}.Table()
-	if j := in.options.Journal; j != nil {
-		f.Members = j.Correct(f.Members)
-	}
+	f.Members = f.listMembers(in, nil)
 	if in.owed == nil {
 		return nil
 	}

@@ -1,8 +1,10 @@
 package members
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -15,7 +17,9 @@ type Lanes struct {
 	Voters   timeline.Voters
 	Nodes    []model.NodeState // one for each of Timeline.Nodes; they give the last indexes
 
-	Silence Silence
+	Silence  Silence
+	Episodes []model.Episode // as far as they are known
+	Journal  *check.Journal  // nil unless stress ran the nodes
 }
 
 // A Silence is a line of a peer which shows that Node no longer reaches it. The zero value shows nothing.
@@ -34,22 +38,43 @@ func (in Lanes) Table() model.Members {
 			row.Joint = map[bool]string{true: "old", false: "new"}[isOld]
 		}
 
-		status, evidence := findLaneStatus(in.Timeline, n, in.Patience)
-		row.Status, row.Evidence = status, locateProof(evidence)
-		if p := in.Silence.Shown; p.OK() && in.Silence.Node == n && !status.IsAbsent() {
-			row.Status, row.Evidence = model.MemberUnreachable, Locate(p.Position(), p.Time())
-		}
-
 		if l := in.Timeline.Lane(n); l != nil {
 			row.LastLine = locateProof(lastRow(l))
 			row.IsInFinalShutdown = in.Timeline.IsInFinalShutdown(l)
 		}
-		if row.Status == model.MemberRunning {
+		if row.Status, row.Evidence = in.findStatus(n, row); row.Status == model.MemberRunning {
 			row.Role = in.findRole(n)
 		}
 		table[i] = row
 	}
 	return table
+}
+
+// findStatus returns the status of a member, and the line that shows it. row has all else that the table says of it.
+func (in Lanes) findStatus(n model.NodeID, row model.MemberState) (model.MemberStatus, *model.LineTime) {
+	status, shown := readStatus(in.Timeline, n, in.Patience)
+	evidence := locateProof(shown)
+	if p := in.Silence.Shown; p.OK() && in.Silence.Node == n && !status.IsAbsent() {
+		status, evidence = model.MemberUnreachable, Locate(p.Position(), p.Time())
+	}
+
+	// The runner knows of a stop before any peer has noticed it.
+	if row.Status = status; in.Journal != nil {
+		status = in.Journal.CorrectStatus(row)
+	}
+
+	// No error shows the silence of a follower to which the leader has stopped sending.
+	if row.Status = status; isAwaitedInVain(row, in.Episodes) {
+		return model.MemberUnreachable, cmp.Or(row.LastLine, evidence)
+	}
+	return status, evidence
+}
+
+// isAwaitedInVain reports whether an entry still waits for a silent follower that is not known to be absent.
+func isAwaitedInVain(m model.MemberState, episodes []model.Episode) bool {
+	isSilent := func(f model.Place) bool { return f.Node == m.Name && f.IsSilent }
+	waits := func(e model.Episode) bool { return e.IsOngoing() && slices.ContainsFunc(e.Followers, isSilent) }
+	return !m.Status.IsAbsent() && slices.ContainsFunc(episodes, waits)
 }
 
 // findRole returns the role of a running node, or nil if it is unknown.
@@ -70,8 +95,8 @@ func (in Lanes) findRole(n model.NodeID) *string {
 // recentRows is how many events at the end of a lane are searched for transport errors.
 const recentRows = 4096
 
-// findLaneStatus returns the status of a node, and the event that shows it.
-func findLaneStatus(t *timeline.Timeline, n model.NodeID, p timeline.Patience) (model.MemberStatus, timeline.Proof) {
+// readStatus returns the status that the messages and errors give a node, and the event that shows it.
+func readStatus(t *timeline.Timeline, n model.NodeID, p timeline.Patience) (model.MemberStatus, timeline.Proof) {
 	own := t.Lane(n)
 	if own != nil {
 		if stop, ok := own.FinalStop(); ok {

@@ -50,14 +50,22 @@ func (j Journal) StatusOf(source string) model.MemberStatus {
 func (j Journal) Correct(table model.Members) model.Members {
 	table = slices.Clone(table)
 	for i, m := range table {
-		switch status := j.StatusOf(generic.Deref(m.LastLine).Source); {
-		case status.IsAbsent() && !m.Status.IsAbsent():
-			table[i].Status, table[i].Role = status, nil
-		case !status.IsAbsent() && m.Status == model.MemberUnreachable && !m.Voter: // a removed node is silent, since no peer calls it
-			table[i].Status = status
+		if table[i].Status = j.CorrectStatus(m); table[i].Status.IsAbsent() && !m.Status.IsAbsent() {
+			table[i].Role = nil
 		}
 	}
 	return table
+}
+
+// CorrectStatus returns the status of a member, of which m has what the logs show.
+func (j Journal) CorrectStatus(m model.MemberState) model.MemberStatus {
+	status := j.StatusOf(generic.Deref(m.LastLine).Source)
+	hasJustStopped := status.IsAbsent() && !m.Status.IsAbsent()
+	isRemoved := !status.IsAbsent() && m.Status == model.MemberUnreachable && !m.Voter // it is silent, since no peer calls it
+	if hasJustStopped || isRemoved {
+		return status
+	}
+	return m.Status
 }
 
 // Admits reports whether a lasting fault that only a server's own lines show can be why the run failed. Those lines are full of errors

@@ -36,11 +36,11 @@ type Log struct {
 // NodeName implements [model.Namer].
 func (log *Log) NodeName(id model.NodeID) string { return log.timeline.NodeName(id) }
 
-// A Reign is the lines of a leader in one term.
+// A Reign is the kept lines of a tenure.
 type Reign struct {
-	Leader model.NodeID
-	Term   int64
-	Lines  Lines // at least one
+	*timeline.Tenure
+	Term  int64 // that of the tenure, as a line has it
+	Lines Lines // at least one
 }
 
 // Start returns the time of the first line.

@@ -278,7 +278,7 @@ func (log *Log) findReigns(t *timeline.Timeline) {
 		before, end := &Line{Proof: ten.Lane.Proof(ten.Begin - 1)}, &Line{Proof: ten.Lane.Proof(ten.End)}
 		lines := log.lines[ten.Leader].After(before).Before(end)
 		if len(lines) > 0 {
-			log.Reigns = append(log.Reigns, Reign{Leader: ten.Leader, Term: int64(ten.Term), Lines: lines})
+			log.Reigns = append(log.Reigns, Reign{Tenure: ten, Term: int64(ten.Term), Lines: lines})
 		}
 	}
 }
