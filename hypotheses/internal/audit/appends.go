@@ -128,8 +128,8 @@ func (q *request) isBlank() bool {
 
 // follow reads a message from a leader.
 func (n *node) follow(l *line, k *link) {
-	if n.reign != nil && l.From != n.id && (l.term() >= n.reign.term || l.term() == unknown) {
-		n.reign = nil
+	if n.tenure != nil && l.From != n.id && (l.term() >= n.tenure.term || l.term() == unknown) {
+		n.tenure = nil
 	}
 	if l.Type != model.MsgSnap && l.commit() == unknown {
 		n.mayBeTold = true

@@ -152,7 +152,7 @@ func (n *node) commitEntry(l *line) {
 // checkLeadersEntry compares an entry that a follower commits with the one that its leader has sent for that index.
 func (n *node) checkLeadersEntry(committed entry) {
 	want := n.lineage.termOnLeader(n.leader.term, committed.index)
-	if n.reign != nil || n.leader.term < n.term.value || committed.term <= 0 || mayEqual(committed.term, want) {
+	if n.tenure != nil || n.leader.term < n.term.value || committed.term <= 0 || mayEqual(committed.term, want) {
 		return
 	}
 
@@ -190,12 +190,12 @@ func (n *node) commitTo(l *line, commit int64) {
 
 	// Without its receipts, nothing shows when a leader has become a follower.
 	switch {
-	case n.reign != nil && n.showsReceivedAppends && n.commitsAsLeader(commit, l.at.I):
+	case n.tenure != nil && n.showsReceivedAppends && n.commitsAsLeader(commit, l.at.I):
 		n.commitAsLeader(l, commit)
 		n.confirmed = max(n.confirmed, commit)
 	case l.leads(), n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
 		n.confirmed = max(n.confirmed, commit)
-	case n.reign == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
+	case n.tenure == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
 		n.unconfirmed = sighting{commit, l.at}
 	}
 }
@@ -253,13 +253,13 @@ func (n *node) apply(l *line) {
 	n.applied = sighting{index, l.at}
 
 	// The line may precede that of the commit, so only the messages bound it.
-	switch g := n.reign; {
+	switch g := n.tenure; {
 	case index <= n.committed.value || l.at.I >= n.settled:
 	case g != nil && index >= g.firstOwn().value && n.showsReceivedAppends:
 		if n.showsUncommitted(index, l.at.I) {
 			n.checkBacked(applyUncommitted, l, index)
 		}
-	case n.lastReign == nil && !n.mayBeTold && index > max(n.told.value, n.startLast):
+	case n.lastTenure == nil && !n.mayBeTold && index > max(n.told.value, n.startLast):
 		n.checkTold(l, index)
 	}
 }
@@ -320,7 +320,7 @@ func (n *node) confirmOlderEntry(reply *line, o *openAppends) {
 }
 
 // checkOlderEntries checks that those entries precede the leader's own.
-func (r *run) checkOlderEntries(g *reign) {
+func (r *run) checkOlderEntries(g *tenure) {
 	first := g.replacesFrom()
 	for _, lane := range r.timeline.Lanes {
 		x, isKnown := r.olderEntries[ballot{lane.Node, g.term}]

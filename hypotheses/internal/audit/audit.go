@@ -78,7 +78,7 @@ type Result struct {
 
 	timeline *timeline.Timeline
 	lastHeld map[model.NodeID]entry // what each node had acknowledged at the end, if another life follows
-	reigns   []*reign               // by term, once all logs are read
+	tenures  []*tenure              // by term, once all logs are read
 
 	lineage    lineage    // nil unless a trace shows where each log ends
 	logEndKind model.Kind // of the lines that show that
@@ -113,8 +113,8 @@ type run struct {
 	hasRestored bool                    // some restart has a term and entries
 
 	hasSharedID, hasLostWrites bool
-	hasReusedTerms             bool // see reign.isOutOfOrder
-	comparedReigns             int  // see checkSharedIndex
+	hasReusedTerms             bool // see tenure.isOutOfOrder
+	comparedTenures            int  // see checkSharedIndex
 }
 
 // NodeName implements [model.Namer].
@@ -138,7 +138,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 		}
 	}
 
-	r.sortReigns()
+	r.sortTenures()
 	r.checkGrants()
 	r.checkLeaders()
 	r.checkElections()

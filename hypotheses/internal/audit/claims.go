@@ -48,7 +48,7 @@ func (o *receiptOrder) putsReceiptsFirst() bool {
 }
 
 // checkClaim checks the votes that a candidate had when it logged that it leads. total is the least number of voters.
-func (r *run) checkClaim(g *reign, c *campaign, voters []model.NodeID, total int) {
+func (r *run) checkClaim(g *tenure, c *campaign, voters []model.NodeID, total int) {
 	claim := c.claim
 	if !claim.at.OK() || majority.Reached(int(claim.value), total) || !r.receiptsFirst[g.Lane] {
 		return

@@ -51,15 +51,15 @@ const checkEntry = "Before answering a waiting client, check that the applied en
 
 // takeWrite counts the writes that reach a node which no longer leads. It may forward them, or find that they are retries.
 func (n *node) takeWrite() {
-	if n.reign == nil {
+	if n.tenure == nil {
 		n.laterWrites++
 	}
 }
 
-// answerClient reads a client's result. Only that of a leader for an entry of its own reign says which entry it is about: a retry gets
+// answerClient reads a client's result. Only that of a leader for an entry of its own tenure says which entry it is about: a retry gets
 // the index of its first attempt, which another leader may have made.
 func (n *node) answerClient(l *line) {
-	g, index := n.reign, l.index()
+	g, index := n.tenure, l.index()
 	switch {
 	case g == nil:
 		n.answerLate(l)
@@ -71,10 +71,10 @@ func (n *node) answerClient(l *line) {
 	}
 }
 
-// answerLate notes the highest success of a deposed leader for a write of its reign.
+// answerLate notes the highest success of a deposed leader for a write of its tenure.
 func (n *node) answerLate(l *line) {
 	// An error without an index directly after a write is its refusal.
-	g, index := n.lastReign, l.index()
+	g, index := n.lastTenure, l.index()
 	if index == unknown && n.laterWrites > 0 && n.lane.Event(l.at.I-1).Kind == model.Proposing {
 		n.laterWrites--
 	}
@@ -89,10 +89,10 @@ func (n *node) answerLate(l *line) {
 	}
 }
 
-// noteReplacedWrite reads an applied entry, which may have the index of a write of the node's last reign, and a later term.
+// noteReplacedWrite reads an applied entry, which may have the index of a write of the node's last tenure, and a later term.
 func (n *node) noteReplacedWrite(l *line) {
 	n.appliedTerm = l.entryTerm()
-	g := n.lastReign
+	g := n.lastTenure
 	if g == nil || l.entryTerm() <= g.term || g.replaced.at.OK() {
 		return
 	}
@@ -101,9 +101,9 @@ func (n *node) noteReplacedWrite(l *line) {
 	}
 }
 
-// checkLateAnswer checks the late success of a reign against what its node has applied, or else against the next leader that commits an
+// checkLateAnswer checks the late success of a tenure against what its node has applied, or else against the next leader that commits an
 // entry of its own.
-func (r *run) checkLateAnswer(old *reign, later []*reign) {
+func (r *run) checkLateAnswer(old *tenure, later []*tenure) {
 	answer := old.lateAnswer
 	if !answer.at.OK() {
 		return
@@ -143,11 +143,11 @@ const (
 	hasOtherEntries = "term {term} has other entries from index {first} on"
 )
 
-func (g *reign) describeLateAnswer(replacement entry) say.Values {
+func (g *tenure) describeLateAnswer(replacement entry) say.Values {
 	return say.Values{"index": g.lateAnswer.asIndex(), "first": replacement.asIndex(), "term": replacement.asTerm()}
 }
 
-func (r *run) blameReplacedAnswer(old *reign, replacement entry, caption string) {
+func (r *run) blameReplacedAnswer(old *tenure, replacement entry, caption string) {
 	answer := old.lateAnswer.at
 	r.blame(replacedAnswer, answer, replacement.term, old.describeLateAnswer(replacement),
 		mark(old.lateProposal, "the write"), mark(replacement.at, caption), mark(answer, "should fail"))
@@ -155,15 +155,15 @@ func (r *run) blameReplacedAnswer(old *reign, replacement entry, caption string)
 
 // mayBeRetried reports whether a deposed leader may have applied a retry of its write by the time of the success. It has not if all
 // that it has applied since precedes the first write of the leader that replaced the entry.
-func mayBeRetried(old *reign, later []*reign) bool {
+func mayBeRetried(old *tenure, later []*tenure) bool {
 	applied := old.appliedAtAnswer
-	return applied.term != old.replaced.term || !slices.ContainsFunc(later, func(g *reign) bool {
+	return applied.term != old.replaced.term || !slices.ContainsFunc(later, func(g *tenure) bool {
 		return g.term == applied.term && g.firstWrite.at.OK() && g.firstWrite.value > applied.index
 	})
 }
 
 // blameLostAnswer reports a late success for an entry that a no-op or another entry without a write has replaced.
-func (r *run) blameLostAnswer(old *reign, replacement entry) {
+func (r *run) blameLostAnswer(old *tenure, replacement entry) {
 	answer, values := old.lateAnswer.at, old.describeLateAnswer(replacement)
 	write, replaced := mark(old.lateProposal, "the write"), mark(replacement.at, isOfLaterTerm)
 	r.blameAs("an acknowledged write was lost: entry {index} was replaced", WriteLost, answer, replacement.term, values,

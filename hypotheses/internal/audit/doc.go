@@ -3,7 +3,8 @@
 // It reads each node's log once, in that log's own order (node.go), and then compares what the nodes did in each term. It never compares
 // two clocks. Each invariant is one value beside its test, and [All] lists them.
 //
-// Logs and traces share that model and each test. A value that was not logged is unknown, and the model then has only bounds for it.
+// Its model of a node and of its leadership is the timeline's: a lane, its incarnations and its tenures. The audit adds only the bounds
+// that its tests need. Logs and traces share that model and each test, and a value that was not logged is unknown.
 // A trace also gives the exact end of each log (lineage.go), and the order of each line and its step.
 //
 // A false breach is worse than a missed one. So a value is compared with the most generous bound that the lines allow, and a missing line

@@ -189,7 +189,7 @@ func (r *run) isShown(ten *timeline.Tenure) bool {
 	if ten.Lane.Adrift || isTermUnknown || ten.IsOnlyClaimed() {
 		return false
 	}
-	return !r.hasLateLines || r.findReign(ten) != nil || r.isOfLiveInstance(ten)
+	return !r.hasLateLines || r.findAudited(ten) != nil || r.isOfLiveInstance(ten)
 }
 
 // isOfLiveInstance reports whether a leader that has delivered no append is no stopped instance. Its vote request shows that, if it was
@@ -229,7 +229,7 @@ func (r *run) checkElections() {
 		r.checkUnelected(h)
 	}
 
-	for _, g := range r.reigns {
+	for _, g := range r.tenures {
 		leads := g.firstSend
 		if !leads.OK() {
 			continue
@@ -244,7 +244,7 @@ func (r *run) checkElections() {
 }
 
 // checkVoteCount counts a vote if either end has its line, or if the voter's log is missing and it has not refused.
-func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
+func (r *run) checkVoteCount(g *tenure, c *campaign, voters []model.NodeID) {
 	supporters := slices.Clone(c.granted)
 	addNode(&supporters, g.Leader)
 	for _, v := range voters {

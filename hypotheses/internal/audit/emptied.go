@@ -41,7 +41,7 @@ func (r *run) checkEmptyRestart(previous *Result) {
 
 	var had sighting
 	writes := 0
-	for _, g := range previous.reigns {
+	for _, g := range previous.tenures {
 		had.raise(g.acknowledged.value, g.acknowledged.at)
 		if g.firstWrite.at.OK() || g.Lane.Shows(model.Proposing) > 0 { // otherwise only a library's own entries have committed
 			had.raise(g.commit.value, g.commit.at)

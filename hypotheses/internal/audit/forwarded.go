@@ -49,12 +49,12 @@ func (n *node) hasStartedBefore(term int64) bool {
 func (r *run) checkForwardedAnswers() {
 	early := map[model.NodeID]int{}
 	for _, answer := range r.forwarded {
-		k := slices.IndexFunc(r.reigns, func(g *reign) bool { return g.term == answer.term })
-		if k < 0 || r.reigns[k].Lane == answer.at.Lane {
+		k := slices.IndexFunc(r.tenures, func(g *tenure) bool { return g.term == answer.term })
+		if k < 0 || r.tenures[k].Lane == answer.at.Lane {
 			continue
 		}
 
-		g, follower := r.reigns[k], answer.at.Lane.Node
+		g, follower := r.tenures[k], answer.at.Lane.Node
 		sent, received := findNextReply(answer, g)
 		if !received.OK() || !r.lacksMajority(g, answer.index, received) {
 			continue
@@ -77,7 +77,7 @@ func (r *run) checkForwardedAnswers() {
 
 // findNextReply returns the first reply that a follower sends after a line, and a receipt of the leader that cannot precede it: one
 // more than the follower had sent until then. The receipt is not OK if there is none, or if the network repeats messages.
-func findNextReply(answer followerLine, g *reign) (sent, received timeline.Proof) {
+func findNextReply(answer followerLine, g *tenure) (sent, received timeline.Proof) {
 	follower := answer.at.Lane
 	replies := timeline.Channel{From: follower.Node, To: g.Leader, Type: model.MsgAppResp}
 	sends := follower.MessagesAround(timeline.Out, replies, model.Term(g.term))
@@ -97,7 +97,7 @@ func findNextReply(answer followerLine, g *reign) (sent, received timeline.Proof
 }
 
 // lacksMajority reports whether a leader has proposed an index before a line, and has neither committed it nor heard a majority accept it.
-func (r *run) lacksMajority(g *reign, index int64, before timeline.Proof) bool {
+func (r *run) lacksMajority(g *tenure, index int64, before timeline.Proof) bool {
 	var l line
 	accepts := map[model.NodeID]bool{} // by peer, from the end
 	copies := map[model.NodeID]bool{g.Leader: true}
@@ -118,7 +118,7 @@ func (r *run) lacksMajority(g *reign, index int64, before timeline.Proof) bool {
 }
 
 // isOfferedBefore reports whether the last append to some peer before position i reaches an index, as where a proposal is logged late.
-func (r *run) isOfferedBefore(g *reign, index int64, i int) bool {
+func (r *run) isOfferedBefore(g *tenure, index int64, i int) bool {
 	return slices.ContainsFunc(g.Lane.Channels(timeline.Out), func(c timeline.Channel) bool {
 		sends := g.Lane.Sends(c)
 		next, _ := slices.BinarySearch(sends, int32(i))

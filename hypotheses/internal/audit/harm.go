@@ -120,12 +120,12 @@ func (r *run) adviseOnUnexplainedHarms() {
 
 // checkSuccession compares the log of each leader with what the earlier ones have committed and acknowledged.
 func (r *run) checkSuccession() {
-	var committer, acknowledger *reign // those that got furthest
+	var committer, acknowledger *tenure // those that got furthest
 	earlier := 0
-	reigns := generic.Filter(r.reigns, func(g *reign) bool { return !g.isOutOfOrder })
-	for k, g := range reigns {
-		for ; reigns[earlier].term < g.term; earlier++ {
-			if old := reigns[earlier]; committer == nil || old.commit.value > committer.commit.value {
+	tenures := generic.Filter(r.tenures, func(g *tenure) bool { return !g.isOutOfOrder })
+	for k, g := range tenures {
+		for ; tenures[earlier].term < g.term; earlier++ {
+			if old := tenures[earlier]; committer == nil || old.commit.value > committer.commit.value {
 				committer = old
 			}
 		}
@@ -134,12 +134,12 @@ func (r *run) checkSuccession() {
 			r.checkComplete(g, committer)
 		}
 		if acknowledger != nil && !r.hasLostWrites {
-			r.checkWritesKept(g, acknowledger, reigns[:k])
+			r.checkWritesKept(g, acknowledger, tenures[:k])
 		}
 		if g.acknowledged.at.OK() && (acknowledger == nil || g.acknowledged.value > acknowledger.acknowledged.value) {
 			acknowledger = g
 		}
-		r.checkLateAnswer(g, reigns[k+1:])
+		r.checkLateAnswer(g, tenures[k+1:])
 		r.checkOverlaps(g)
 		r.checkEarlySend(g)
 		r.checkOlderEntries(g)
@@ -147,9 +147,9 @@ func (r *run) checkSuccession() {
 	}
 }
 
-// replacesFrom is [reign.firstOwn], unless the leader's own campaign says that its log was longer. The index of the write is then wrong,
+// replacesFrom is [tenure.firstOwn], unless the leader's own campaign says that its log was longer. The index of the write is then wrong,
 // if no append confirms it.
-func (g *reign) replacesFrom() sighting {
+func (g *tenure) replacesFrom() sighting {
 	first := g.firstOwn()
 	isWithinLog := g.inherited.at.OK() && first.value <= g.inherited.index || g.campaign != nil && first.value < g.campaign.index
 	if isWithinLog && !g.overwrites {
@@ -158,7 +158,7 @@ func (g *reign) replacesFrom() sighting {
 	return first
 }
 
-func (r *run) checkComplete(g, committer *reign) {
+func (r *run) checkComplete(g, committer *tenure) {
 	first, commit := g.replacesFrom(), committer.commit
 	if !commit.at.OK() || first.value > commit.value || first.value > commit.value-r.commitSlack() {
 		return
@@ -172,8 +172,8 @@ func (r *run) checkComplete(g, committer *reign) {
 	}
 }
 
-// checkWritesKept checks that a leader gives no entry of its own the index of a write that has succeeded in an earlier reign.
-func (r *run) checkWritesKept(g, acknowledger *reign, earlier []*reign) {
+// checkWritesKept checks that a leader gives no entry of its own the index of a write that has succeeded in an earlier tenure.
+func (r *run) checkWritesKept(g, acknowledger *tenure, earlier []*tenure) {
 	first := g.replacesFrom()
 	if first.value > acknowledger.acknowledged.value || !areOfOneCluster(g.Lane, acknowledger.Lane) {
 		return
@@ -208,14 +208,14 @@ func (r *run) checkWritesKept(g, acknowledger *reign, earlier []*reign) {
 		mark(lowest.at, "acknowledged"), mark(first.at, hasOtherEntries), mark(g.commit.at, "and commits them"))
 }
 
-// checkSharedIndex looks for an index at which writes of two reigns have succeeded.
-func (r *run) checkSharedIndex(a, b *reign) {
+// checkSharedIndex looks for an index at which writes of two tenures have succeeded.
+func (r *run) checkSharedIndex(a, b *tenure) {
 	_, second := b.countWrites(a.firstOwn().value)
-	if !second.at.OK() || r.comparedReigns >= mostRivals {
+	if !second.at.OK() || r.comparedTenures >= mostRivals {
 		return
 	}
 
-	r.comparedReigns++
+	r.comparedTenures++
 	if _, first := a.countWrites(second.value); first.value == second.value {
 		r.hasLostWrites = true
 		values := say.Values{"index": second.asIndex(), "first": a.describeAt(r, first.at), "second": b.describeAt(r, second.at)}
@@ -225,7 +225,7 @@ func (r *run) checkSharedIndex(a, b *reign) {
 }
 
 // countWrites returns at how many indexes from the given one on a write has succeeded, and the lowest of them.
-func (g *reign) countWrites(from int64) (count int, lowest sighting) {
+func (g *tenure) countWrites(from int64) (count int, lowest sighting) {
 	lowest.value = unbounded
 	indexes := map[int64]bool{} // a retry succeeds at the same index
 	var l line
@@ -241,8 +241,8 @@ func (g *reign) countWrites(from int64) (count int, lowest sighting) {
 	return len(indexes), lowest
 }
 
-// describeAt names a reign by one of its lines.
-func (g *reign) describeAt(namer model.Namer, at timeline.Proof) say.Value {
+// describeAt names a tenure by one of its lines.
+func (g *tenure) describeAt(namer model.Namer, at timeline.Proof) say.Value {
 	return say.Clause("leader {} of term {}", say.ID(namer, g.Leader), say.Term(at, g.term))
 }
 
@@ -282,8 +282,8 @@ func (r *run) noteCommittedEntry(e entry) {
 }
 
 // noteCommitsOf notes the terms of the entries that a leader has committed: its own, and the last one from before its term.
-func (r *run) noteCommitsOf(g *reign) {
-	if !r.IsOfProgram || len(r.reigns) == 1 {
+func (r *run) noteCommitsOf(g *tenure) {
+	if !r.IsOfProgram || len(r.tenures) == 1 {
 		return
 	}
 

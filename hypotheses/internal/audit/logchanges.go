@@ -214,7 +214,7 @@ func (n *node) checkUnprompted(before entry) {
 	// The save that a handler has deferred is judged with its reply.
 	isDeferred := !n.options.Traced.Has(stage.Assignments) && elapsed(n.lane, n.lastMessage, after.at.I) <= lateLine
 	switch {
-	case isDeferred && n.reign == nil, !n.isComplete(n.Begin, after.at):
+	case isDeferred && n.tenure == nil, !n.isComplete(n.Begin, after.at):
 	case after.index > 0 && mayEqual(after.term, n.lineage.termAt(before, after.index)):
 		n.blameTruncation(before, after, timeline.Proof{})
 	default:

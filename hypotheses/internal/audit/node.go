@@ -49,8 +49,8 @@ type process struct {
 	follower
 	applier
 	snapshots
-	reign       *reign // nil unless it leads
-	lastReign   *reign
+	tenure      *tenure // nil unless it leads
+	lastTenure  *tenure
 	laterWrites int      // see takeWrite
 	ledCommit   sighting // the highest commit index that it had as a leader
 	hasSpoken   bool     // see checkTermKept
@@ -67,7 +67,7 @@ type link struct {
 
 	match sighting // of the newest Progress row; see isLeftBehind
 
-	// These are upper bounds, within the present reign.
+	// These are upper bounds, within the present tenure.
 	offered, accepted        int64
 	unanswered               int
 	lastOffer, lastRejection timeline.Proof
@@ -126,8 +126,8 @@ func (r *run) readLog(lane *timeline.Lane) {
 }
 
 func (n *node) visit(l *line) {
-	if n.reign != nil && l.at.I >= n.reign.End {
-		n.reign = nil
+	if n.tenure != nil && l.at.I >= n.tenure.End {
+		n.tenure = nil
 	}
 
 	switch l.Kind {
@@ -172,7 +172,7 @@ func (n *node) visit(l *line) {
 		n.loadedAt = max(n.loadedAt, l.index(), int64(l.Snapshot))
 		n.forgetLog()
 	case model.Stopped:
-		n.reign, n.settled = nil, min(n.settled, l.at.I)
+		n.tenure, n.settled = nil, min(n.settled, l.at.I)
 	}
 }
 
@@ -234,8 +234,8 @@ func (n *node) visitReceipt(l *line, k *link) {
 // enterTerm notes a line with a higher term. The node may step down at any time after it, so its later lines are no leader's.
 func (n *node) enterTerm(l *line) {
 	n.term, n.topTerm = sighting{l.term(), l.at}, max(n.topTerm, l.term())
-	if n.reign != nil && n.reign.term < l.term() {
-		n.reign = nil
+	if n.tenure != nil && n.tenure.term < l.term() {
+		n.tenure = nil
 	}
 }
 

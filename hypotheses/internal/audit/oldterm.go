@@ -61,7 +61,7 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 	}
 
 	// The last index of a vote request may be a length.
-	if g := r.findReign(ten); g != nil && g.firstWrite.at.OK() && g.firstWrite.value <= int64(now) {
+	if g := r.findAudited(ten); g != nil && g.firstWrite.at.OK() && g.firstWrite.value <= int64(now) {
 		return
 	}
 

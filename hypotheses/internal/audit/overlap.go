@@ -27,7 +27,7 @@ var wrongReplyCounted = &invariant{
 }
 
 const (
-	mostOverlaps = 256 // of each reign; a leader with this bug has it from the start
+	mostOverlaps = 256 // of each tenure; a leader with this bug has it from the start
 	farLonger    = 4   // times; no two clocks differ that much in their rates
 )
 
@@ -39,7 +39,7 @@ func (n *node) noteOverlap(commit sighting) {
 			settled++
 		}
 	}
-	if g := n.reign; len(g.overlaps) < mostOverlaps && !majority.Reached(settled, len(n.timeline.Nodes)) {
+	if g := n.tenure; len(g.overlaps) < mostOverlaps && !majority.Reached(settled, len(n.timeline.Nodes)) {
 		g.overlaps = append(g.overlaps, commit)
 	}
 }
@@ -50,7 +50,7 @@ type overlap struct {
 	request, arrival timeline.Proof // of an append that has arrived too late
 }
 
-func (r *run) checkOverlaps(g *reign) {
+func (r *run) checkOverlaps(g *tenure) {
 	isReported := r.found[accusation{minorityCommit, g.Leader, g.Leader}] != nil
 	if len(g.overlaps) < repeated || !r.IsOfProgram || isReported {
 		return
@@ -80,8 +80,8 @@ func (r *run) checkOverlaps(g *reign) {
 	}
 }
 
-// addLink adds what the appends to one peer show of each overlap of a reign.
-func (r *run) addLink(overlaps []overlap, g *reign, c timeline.Channel) {
+// addLink adds what the appends to one peer show of each overlap of a tenure.
+func (r *run) addLink(overlaps []overlap, g *tenure, c timeline.Channel) {
 	term, follower := model.Term(g.term), r.timeline.Lane(c.To)
 	sends := g.Lane.MessagesAround(timeline.Out, c, term)
 	replies := g.Lane.MessagesAround(timeline.In, timeline.Channel{From: c.To, To: c.From, Type: model.MsgAppResp}, term)

@@ -56,9 +56,9 @@ var commitAhead = &invariant{
 	Says:  "{leader} committed entry {index} before it had sent that entry",
 }
 
-// commitAsLeader reads a commit index in a line of the present reign.
+// commitAsLeader reads a commit index in a line of the present tenure.
 func (n *node) commitAsLeader(l *line, commit int64) {
-	g := n.reign
+	g := n.tenure
 	if commit <= g.commit.value {
 		return
 	}
@@ -85,7 +85,7 @@ func (n *node) commitAsLeader(l *line, commit int64) {
 
 // checkBacked checks that a majority can have accepted an index before a line of its leader.
 func (n *node) checkBacked(broken *invariant, l *line, index int64) {
-	g := n.reign
+	g := n.tenure
 	if index <= g.backed {
 		return
 	}
@@ -138,7 +138,7 @@ func (n *node) checkBacked(broken *invariant, l *line, index int64) {
 }
 
 func (n *node) noteCommitAhead(l *line, index int64) {
-	if g := n.reign; g.sent.at.OK() && !slices.ContainsFunc(n.links, func(k *link) bool { return k.offered >= index }) {
+	if g := n.tenure; g.sent.at.OK() && !slices.ContainsFunc(n.links, func(k *link) bool { return k.offered >= index }) {
 		n.blame(commitAhead, l.at, g.term, say.Values{"index": say.Index(l.at, index)},
 			mark(g.sent.at, "its longest append"), mark(l.at, "too high"))
 	}
@@ -146,7 +146,7 @@ func (n *node) noteCommitAhead(l *line, index int64) {
 
 // reportUnbacked blames a leader for an index without a majority, if its log would have shown another accept.
 func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies int, voters []model.NodeID, lacking timeline.Proof) {
-	noAccept := n.proveComplete(n.reign.begin, l.at)
+	noAccept := n.proveComplete(n.tenure.begin, l.at)
 	if !noAccept.OK() {
 		return
 	}
@@ -170,7 +170,7 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 		lines = append(lines, mark(lacking, says))
 	}
 	if len(lines) == 1 {
-		lines = append(lines, mark(n.lane.Proof(n.reign.begin), "it leads"))
+		lines = append(lines, mark(n.lane.Proof(n.tenure.begin), "it leads"))
 	}
 
 	slices.SortFunc(lines, func(a, b MarkedLine) int { return a.At.I - b.At.I })
@@ -178,9 +178,9 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 	if broken == applyUncommitted {
 		wording = "{leader} applied entry {index} when only {copies} of {voters} voters had accepted it"
 	}
-	b := newBreach(broken, l.at, n.reign.term, values, lines...).saying(wording).given(noAccept)
+	b := newBreach(broken, l.at, n.tenure.term, values, lines...).saying(wording).given(noAccept)
 	if n.hasEachStep {
-		b.damage = indexRange{n.reign.backed + 1, unbounded} // later commits of this leader are not tested again
+		b.damage = indexRange{n.tenure.backed + 1, unbounded} // later commits of this leader are not tested again
 	}
 
 	// The commit rule may be right, and only count a match index that is wrong.
@@ -193,12 +193,12 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 	n.report(b)
 	if isOvercounted {
 		values["match"], values["peer"] = k.match.asIndex(), say.Node(n, k.peer)
-		n.report(newBreach(overcountedCommit, k.match.at, n.reign.term, values,
+		n.report(newBreach(overcountedCommit, k.match.at, n.tenure.term, values,
 			mark(k.match.at, "too high"), mark(l.at, "it counts that copy")).given(noAccept))
 	}
 }
 
-// findHighMatch returns a link whose match index in the present reign covers an index that no accept does, or nil.
+// findHighMatch returns a link whose match index in the present tenure covers an index that no accept does, or nil.
 func (n *node) findHighMatch(index int64) *link {
 	for _, k := range n.links {
 		if n.matches(k, index) && k.accepted < index {
@@ -209,7 +209,7 @@ func (n *node) findHighMatch(index int64) *link {
 }
 
 func (n *node) matches(k *link, index int64) bool {
-	return k.peer != n.id && k.match.at.I >= n.reign.begin && k.match.value >= index
+	return k.peer != n.id && k.match.at.I >= n.tenure.begin && k.match.value >= index
 }
 
 // noteLateCommit reads an applied entry. It notes the commit of a deposed leader for an entry of its own that no follower has accepted,
@@ -220,8 +220,8 @@ func (n *node) matches(k *link, index int64) bool {
 //	committed        commit=7
 //	applied          index=7 entry_term=2
 func (n *node) noteLateCommit(l *line) {
-	g, index := n.lastReign, l.index()
-	if g == nil || n.reign != nil || l.entryTerm() != g.term || index != n.committed.value {
+	g, index := n.lastTenure, l.index()
+	if g == nil || n.tenure != nil || l.entryTerm() != g.term || index != n.committed.value {
 		return
 	}
 
@@ -237,7 +237,7 @@ func (n *node) noteLateCommit(l *line) {
 // checkLateCommit blames such a commit once a later term has committed another entry there. Until then, the message that
 // justifies it may only lack its line.
 func (r *run) checkLateCommit(old, later entry) {
-	for _, g := range r.reigns {
+	for _, g := range r.tenures {
 		if commit := g.lateCommit; g.term == old.term && commit.value >= later.index && r.IsOfProgram {
 			b := newBreach(minorityCommit, commit.at, g.term, say.Values{"index": commit.asIndex()},
 				mark(g.lastWrite.at, "its last write"), mark(commit.at, "no accept has arrived"))
@@ -247,7 +247,7 @@ func (r *run) checkLateCommit(old, later entry) {
 	}
 }
 
-// countMatches counts the leader, and the peers whose match index in the present reign covers an index.
+// countMatches counts the leader, and the peers whose match index in the present tenure covers an index.
 func (n *node) countMatches(index int64) int {
 	count := 1
 	for _, k := range n.links {
@@ -284,7 +284,7 @@ func (n *node) showsAccepts() bool {
 
 // votersAt returns the voters that the leader declares, or else those that it has asked for their votes.
 func (n *node) votersAt(p timeline.Proof) []model.NodeID {
-	voters, c := n.fewestVoters(p), n.reign.campaign
+	voters, c := n.fewestVoters(p), n.tenure.campaign
 	if len(n.configs[n.lane]) > 0 || c == nil {
 		return voters
 	}
@@ -298,11 +298,11 @@ func (n *node) dropRemoved(voters []model.NodeID, i int) []model.NodeID {
 	return generic.Filter(voters, func(v model.NodeID) bool { return n.hasEachStep || v == n.id || n.stillLeads(v, i) })
 }
 
-// stillLeads reports whether the node sends a peer an append or a heartbeat of its present reign from position i on.
+// stillLeads reports whether the node sends a peer an append or a heartbeat of its present tenure from position i on.
 func (n *node) stillLeads(peer model.NodeID, i int) bool {
 	for _, t := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		sends := n.lane.Sends(timeline.Channel{From: n.id, To: peer, Type: t})
-		if k, _ := slices.BinarySearch(sends, int32(i)); k < len(sends) && int64(n.lane.Event(int(sends[k])).Term) == n.reign.term {
+		if k, _ := slices.BinarySearch(sends, int32(i)); k < len(sends) && int64(n.lane.Event(int(sends[k])).Term) == n.tenure.term {
 			return true
 		}
 	}
@@ -315,7 +315,7 @@ func (n *node) commitsAsLeader(commit int64, i int) bool {
 		return !n.owesReply()
 	}
 
-	isAlone := !n.reign.firstSend.OK() && commit <= n.reign.lastWrite.value
+	isAlone := !n.tenure.firstSend.OK() && commit <= n.tenure.lastWrite.value
 	return isAlone || n.countCopies(commit) > 1 || slices.ContainsFunc(n.links, func(k *link) bool { return n.stillLeads(k.peer, i) })
 }
 
@@ -352,9 +352,9 @@ func (n *node) mayHaveAccepted(k *link, index int64, i int) bool {
 	return !hasEqualCounts && n.mayHaveReceived(own, index)
 }
 
-// mayHaveReceived reports whether a follower's log allows that it got an index in the present reign.
+// mayHaveReceived reports whether a follower's log allows that it got an index in the present tenure.
 func (n *node) mayHaveReceived(follower *timeline.Lane, index int64) bool {
-	b := ballot{follower.Node, n.reign.term}
+	b := ballot{follower.Node, n.tenure.term}
 	most, isKnown := n.reached[b]
 	if !isKnown {
 		most = unknown

@@ -234,7 +234,7 @@ func (n *node) lacksAccepted(held entry, last int64) bool {
 // lacksCommitted reports whether a node restarts without entries that it had committed. The followers' copies can commit an entry before
 // the node's own disk has it, so only an empty log proves a loss.
 func (n *node) lacksCommitted(old *process, last int64) bool {
-	hadEntries := old.lastReign != nil || old.confirmed >= old.committed.value
+	hadEntries := old.lastTenure != nil || old.confirmed >= old.committed.value
 	if n.lineage != nil { // a traced leader counts its own copy
 		return old.ledCommit.value > last && !n.options.Hidden.Has(stage.Commits)
 	}

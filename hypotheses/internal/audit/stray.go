@@ -32,7 +32,7 @@ var followerAppends = &invariant{
 // A strayWrite is an entry that a node proposes while it does not lead.
 type strayWrite struct {
 	followerLine
-	former *reign // of the process; may be nil
+	former *tenure // of the process; may be nil
 
 	// isFollowing is set if the process has accepted an append in that term, and has sent all of the node's replies in it. Until then, a
 	// deposed leader may log its last write with the new term.
@@ -44,7 +44,7 @@ func (n *node) noteStrayWrite(l *line) {
 
 	// An automatic tracer logs only a write that the program has taken as the leader.
 	isCandidate := n.ownTerm >= n.term.value || len(n.timeline.Nodes) == 1
-	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !isCandidate && !l.leads() && n.lastReign == nil {
+	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !isCandidate && !l.leads() && n.lastTenure == nil {
 		n.blameAs("{node} accepted write {index} without being the leader", followerAppends, l.at, term,
 			say.Values{"index": l.field(model.HasIndex)}, mark(l.at, "should be refused"))
 	}
@@ -60,19 +60,19 @@ func (n *node) noteStrayWrite(l *line) {
 		n.strayCount++
 		write := followerLine{entry{term, l.index(), l.at}, n.Begin}
 		isFollowing := n.held.term == term && n.hasStartedBefore(term)
-		n.strayWrites = append(n.strayWrites, strayWrite{write, n.lastReign, isFollowing})
+		n.strayWrites = append(n.strayWrites, strayWrite{write, n.lastTenure, isFollowing})
 	}
 }
 
 func (r *run) checkStrayWrites() {
 	ahead := map[model.NodeID]int{}
 	for _, w := range r.strayWrites {
-		k, isLed := slices.BinarySearchFunc(r.reigns, w.term, func(g *reign, term int64) int { return cmp.Compare(g.term, term) })
-		if !isLed || r.reigns[k].Lane == w.at.Lane {
+		k, isLed := slices.BinarySearchFunc(r.tenures, w.term, func(g *tenure, term int64) int { return cmp.Compare(g.term, term) })
+		if !isLed || r.tenures[k].Lane == w.at.Lane {
 			continue
 		}
 
-		g, node := r.reigns[k], w.at.Lane.Node
+		g, node := r.tenures[k], w.at.Lane.Node
 		write := mark(w.at, "should be refused")
 		switch hasDiverged := r.hasDiverged(node, w.entry); {
 		case hasDiverged && w.former != nil: // it has not stepped down fully
@@ -103,7 +103,7 @@ func (r *run) blameStrayWrite(w strayWrite, lines ...MarkedLine) {
 
 // findLeaderBehind returns the follower's next reply after a write and its receipt, if the leader has neither proposed nor sent that
 // index by then.
-func (r *run) findLeaderBehind(w strayWrite, g *reign) (sent, received timeline.Proof) {
+func (r *run) findLeaderBehind(w strayWrite, g *tenure) (sent, received timeline.Proof) {
 	if !w.isFollowing || !g.firstSend.OK() || r.mayUseLibrary() {
 		return sent, received
 	}

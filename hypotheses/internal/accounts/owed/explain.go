@@ -40,7 +40,7 @@ func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanat
 		}
 
 		if !s.Facts.Has(test.Needs) {
-			isReached := len(s.Reigns) > 0 || test.Explains&rules.Elected != 0
+			isReached := len(s.Tenures) > 0 || test.Explains&rules.Elected != 0
 			if isReached && test.Explains|rules.Safe != rules.AnyStep && lacking == 0 {
 				lacking = test.Needs &^ s.Facts
 			}
@@ -210,7 +210,7 @@ func (j *Judge) newBlankSymptom() *rules.Symptom {
 	s.HasCrash = func(f *rules.Finding) bool {
 		return j.hasRules && generic.Deref(j.findOwnError(s, f)).isCrash // the checks of a loop report its crashes themselves
 	}
-	s.Reign, s.Breaches = log.LastReign(), j.listBreaches(log)
+	s.Tenure, s.Breaches = log.LastTenure(), j.listBreaches(log)
 	s.LogEndKind = j.shows.LogEndKind()
 	return s
 }
@@ -247,13 +247,13 @@ func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom 
 		}
 
 		// Where leaders keep being elected, the elections work.
-		if n := len(s.Reigns); n >= 2 && s.Reigns[n-2].Start() > s.Since && s.Reign.Start() > s.Due()-s.Grace {
+		if n := len(s.Tenures); n >= 2 && s.Tenures[n-2].Start() > s.Since && s.Tenure.Start() > s.Due()-s.Grace {
 			s.Steps &^= rules.Elected
 		}
 	}
 
 	for _, n := range j.voters {
-		isLeader := s.Reign != nil && n == s.Reign.Leader
+		isLeader := s.Tenure != nil && n == s.Tenure.Leader
 		isOfAll := len(involved) == 0 || s.IsDown && (len(e.Followers) == 0 || !s.HasLeader())
 		if isOfAll || !isLeader && slices.Contains(involved, j.NodeName(n)) {
 			s.Followers = append(s.Followers, n)

@@ -24,8 +24,8 @@ type failedTest struct {
 	period
 
 	kind        testfail.Kind
-	log         *recent.Log   // of the connected nodes
-	reign       *recent.Reign // of the one that leads at the failure, or nil
+	log         *recent.Log    // of the connected nodes
+	tenure      *recent.Tenure // of the one that leads at the failure, or nil
 	hasMajority bool
 	debt        *overdue       // may be nil
 	disputed    timeline.Proof // see Disputes
@@ -56,10 +56,10 @@ func (j *Judge) newFailure() *failedTest {
 	followsOutsider := f.log.All.Since(f.end - f.patience()).Received(recent.FromLeader...).Any(func(l *recent.Line) bool {
 		return !f.has(l.Peer)
 	})
-	if r := f.log.LastReign(); r != nil && r.Lines.Last() == log.Of(r.Leader).Until(f.end).Last() {
-		f.reign = r
+	if r := f.log.LastTenure(); r != nil && r.Lines.Last() == log.Of(r.Leader).Until(f.end).Last() {
+		f.tenure = r
 	}
-	f.hasMajority = j.isQuorum(f.has) && (f.reign != nil || !followsOutsider)
+	f.hasMajority = j.isQuorum(f.has) && (f.tenure != nil || !followsOutsider)
 
 	if f.hasMajority && f.kind.MayBeWait() {
 		f.debt = cmp.Or(f.findDebt(), f.findDeposedLeader())
@@ -90,7 +90,7 @@ func (f *failedTest) Concerns(e *model.Episode, nodes []model.NodeID, canBeStage
 	isCrash := e.Overdue != nil && causes.Has(cause, causes.NodeIsDown)
 	isOwnError := cause != "" && e.Causes[0].Kind == model.StatedCause && !causes.Has(cause, causes.IsInjectable)
 	isOfElections := generic.Deref(e.FailurePoint) == causes.NoLeader
-	isOfReign := f.reign != nil && generic.Deref(e.Leader) == f.NodeName(f.reign.Leader) && int64(generic.Deref(e.Term)) == f.reign.Term
+	isOfTenure := f.tenure != nil && generic.Deref(e.Leader) == f.NodeName(f.tenure.Leader) && int64(generic.Deref(e.Term)) == f.tenure.Term
 
 	switch {
 	case !e.IsOngoing():
@@ -99,7 +99,7 @@ func (f *failedTest) Concerns(e *model.Episode, nodes []model.NodeID, canBeStage
 		return true
 	case !f.kind.MayBeWait():
 		return false
-	case isOfReign && generic.Deref(e.FailurePoint) == catalogue.NoCommitAdvance.Name: // no injected fault causes that
+	case isOfTenure && generic.Deref(e.FailurePoint) == catalogue.NoCommitAdvance.Name: // no injected fault causes that
 		return true
 	case f.end-f.begin < f.patience():
 		return false
@@ -114,8 +114,8 @@ func (f *failedTest) Concerns(e *model.Episode, nodes []model.NodeID, canBeStage
 		return !canBeStaged && (len(nodes) == 0 || slices.ContainsFunc(nodes, f.has))
 	case e.Index != nil:
 		// A leader that is cut off blocks writes only until the majority has had the time to replace it.
-		isReplaced := generic.Deref(f.log.LastReign()).Term > int64(generic.Deref(e.Term))
-		return isOfReign || f.debt == nil && !isReplaced
+		isReplaced := generic.Deref(f.log.LastTenure()).Term > int64(generic.Deref(e.Term))
+		return isOfTenure || f.debt == nil && !isReplaced
 	}
 	return f.debt == nil && f.beginsInPeriod(e) && !blamesLinks(cause)
 }
@@ -157,5 +157,5 @@ func (f *failedTest) narrow(s *rules.Symptom) {
 	// The rules look at what is older than the grace, so that must be shorter than the test's wait.
 	log := *f.log
 	log.Grace = min(f.grace, max(f.patience(), f.end-s.Since)*2/3)
-	s.Log, s.Reign = &log, log.LastReign()
+	s.Log, s.Tenure = &log, log.LastTenure()
 }

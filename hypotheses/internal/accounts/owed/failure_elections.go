@@ -22,23 +22,23 @@ func (f *failedTest) findDeposedLeader() *overdue {
 	}
 
 	// The first leader of the period replaces none.
-	reigns := generic.Filter(f.log.Reigns, func(r recent.Reign) bool { return r.Start() > f.begin })
-	if len(reigns) <= repeated || f.kind == testfail.Hang {
+	tenures := generic.Filter(f.log.Tenures, func(r recent.Tenure) bool { return r.Start() > f.begin })
+	if len(tenures) <= repeated || f.kind == testfail.Hang {
 		return nil
 	}
 
-	first, last := reigns[0].Lines[0], reigns[len(reigns)-1].Lines[0]
+	first, last := tenures[0].Lines[0], tenures[len(tenures)-1].Lines[0]
 	hasSettled := f.end-last.At > f.grace
-	if hasSettled || f.commitsWriteAfter(reigns[len(reigns)-1-repeated].Lines[0]) {
+	if hasSettled || f.commitsWriteAfter(tenures[len(tenures)-1-repeated].Lines[0]) {
 		return nil
 	}
 	return &overdue{owed: model.OwedSteadyLeader, lines: []mark{{first.Proof, "the first of those leaders"}, {last.Proof, "the last"}},
-		says: newClause("{} are connected, and had {} leaders in {}", f.sayConnected(), say.Count(len(reigns)), f.timeToEnd(first))}
+		says: newClause("{} are connected, and had {} leaders in {}", f.sayConnected(), say.Count(len(tenures)), f.timeToEnd(first))}
 }
 
-// mayBeHarmedBy reports whether the test can have failed on the campaign that ends a reign: it has interrupted a write, or the test is
+// mayBeHarmedBy reports whether the test can have failed on the campaign that ends a tenure: it has interrupted a write, or the test is
 // about leadership, as it says or as it writes nothing. A later write that commits shows that the test went on.
-func (f *failedTest) mayBeHarmedBy(ask *recent.Line, r *recent.Reign) bool {
+func (f *failedTest) mayBeHarmedBy(ask *recent.Line, r *recent.Tenure) bool {
 	commit := f.log.CommitAt(ask.At)
 	isPending := r.Lines.Of(model.Proposed).Any(func(l *recent.Line) bool { return l.Index > commit })
 	isAboutLeaders := f.kind == testfail.UnstableTerms || !f.hasWrites()

@@ -18,18 +18,18 @@ import (
 // findDebt returns the first thing that a connected majority owes at the failure, or nil.
 func (f *failedTest) findDebt() *overdue {
 	switch {
-	case f.reign == nil:
-		return cmp.Or(f.findMissingLeader(), f.findBriefLeaders(), f.findUncommitted(f.log.LastReign()))
-	case f.end-max(f.begin, f.reign.Start()) < f.patience():
+	case f.tenure == nil:
+		return cmp.Or(f.findMissingLeader(), f.findBriefLeaders(), f.findUncommitted(f.log.LastTenure()))
+	case f.end-max(f.begin, f.tenure.Start()) < f.patience():
 		return f.findBriefLeaders()
 	}
-	return cmp.Or(f.findUncommitted(f.reign), f.findLaggards())
+	return cmp.Or(f.findUncommitted(f.tenure), f.findLaggards())
 }
 
 // findMissingLeader allows a whole grace, since a correct election may take several timeouts.
 func (f *failedTest) findMissingLeader() *overdue {
 	from := f.first
-	if r := f.log.LastReign(); r != nil && r.Lines.Last().At > from.At {
+	if r := f.log.LastTenure(); r != nil && r.Lines.Last().At > from.At {
 		from = r.Lines.Last()
 	}
 	showsLeaders := f.log.Facts.Has(stage.Roles) || f.logsHeartbeats()
@@ -64,26 +64,26 @@ func (f *failedTest) findBriefLeaders() *overdue {
 	if len(writes) == 0 || f.end-writes[0].At < f.grace || !f.log.Facts.Has(stage.Commits) {
 		return nil
 	}
-	reigns := generic.Filter(f.log.Reigns, func(r recent.Reign) bool { return r.Start() > writes[0].At })
-	if len(reigns) < repeated {
+	tenures := generic.Filter(f.log.Tenures, func(r recent.Tenure) bool { return r.Start() > writes[0].At })
+	if len(tenures) < repeated {
 		return nil
 	}
 
 	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
-		says:  newClause("{} are a majority, and {} leaders in a row committed no write", f.sayConnected(), say.Count(len(reigns))),
-		lines: []mark{{writes[0].Proof, "no commit follows"}, {reigns[len(reigns)-1].Lines[0].Proof, "the last of those leaders"}}}
-	return d.restOn(f.proveNoCommit(writes[0].Proof, len(writes)), newClause("a commit under the last {} leaders", say.Count(len(reigns))))
+		says:  newClause("{} are a majority, and {} leaders in a row committed no write", f.sayConnected(), say.Count(len(tenures))),
+		lines: []mark{{writes[0].Proof, "no commit follows"}, {tenures[len(tenures)-1].Lines[0].Proof, "the last of those leaders"}}}
+	return d.restOn(f.proveNoCommit(writes[0].Proof, len(writes)), newClause("a commit under the last {} leaders", say.Count(len(tenures))))
 }
 
 // findUncommitted finds an entry of the last leader's term that has waited while the commit index stood still. r may be nil. Followers
 // that cannot use its appends often depose it just before the test gives up, and that does not end the stall.
-func (f *failedTest) findUncommitted(r *recent.Reign) *overdue {
+func (f *failedTest) findUncommitted(r *recent.Tenure) *overdue {
 	if r == nil {
 		return nil
 	}
 
 	end := f.end
-	if r != f.reign {
+	if r != f.tenure {
 		end = r.Lines.Last().At
 	}
 
@@ -103,10 +103,10 @@ func (f *failedTest) findUncommitted(r *recent.Reign) *overdue {
 // findLaggards finds the connected nodes that stay behind a committed write in the same way.
 func (f *failedTest) findLaggards() (first *overdue) {
 	// An empty entry or a change of membership may have no line when it is applied, so the goal is a client's write.
-	lines := f.reign.Lines.Until(f.end - f.patience())
+	lines := f.tenure.Lines.Until(f.end - f.patience())
 	commit, _ := recent.Committed(lines)
 	write := f.log.All.Of(model.Proposed, model.Applied).Where(func(l *recent.Line) bool {
-		return l.Index <= commit && (l.Kind == model.Applied || l.Term == f.reign.Term)
+		return l.Index <= commit && (l.Kind == model.Applied || l.Term == f.tenure.Term)
 	}).Highest(recent.IndexOf)
 
 	for _, n := range f.connected {
@@ -122,14 +122,14 @@ func (f *failedTest) findLaggards() (first *overdue) {
 // findLag returns what a node owes, or nil. write is a committed index, or Unknown.
 func (f *failedTest) findLag(n model.NodeID, write int64) *overdue {
 	own, due := f.log.Of(n), f.end-f.patience()
-	appends := own.Since(max(f.begin, f.reign.Start())).Received(model.MsgApp).With(f.reign.Leader)
+	appends := own.Since(max(f.begin, f.tenure.Start())).Received(model.MsgApp).With(f.tenure.Leader)
 
 	rejected := appends.Where((*recent.Line).IsRejected)
-	held, _ := recent.Held(own.Since(f.reign.Start()))
-	heldBefore, _ := recent.Held(own.Since(f.reign.Start()).Until(due))
+	held, _ := recent.Held(own.Since(f.tenure.Start()))
+	heldBefore, _ := recent.Held(own.Since(f.tenure.Start()).Until(due))
 	if len(rejected.Since(due)) >= repeated && rejected[0].At < due && held == heldBefore {
 		return &overdue{owed: model.OwedMember,
-			says:  newClause("{node} {keeps|keep} rejecting the appends of leader {}", say.ID(f, f.reign.Leader)),
+			says:  newClause("{node} {keeps|keep} rejecting the appends of leader {}", say.ID(f, f.tenure.Leader)),
 			lines: []mark{{rejected[0].Reply.Proof, "first in the incident"}, {rejected.Last().Reply.Proof, "the last"}}}
 	}
 

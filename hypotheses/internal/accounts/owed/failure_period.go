@@ -149,7 +149,7 @@ func (j *Judge) findConnected(log *recent.Log, links routes, end time.Duration) 
 			return !slices.ContainsFunc(links.between(n, peer), func(r route) bool { return r.isCutAt(end) })
 		})
 		isQuorum := j.isQuorum(func(peer model.NodeID) bool { return slices.Contains(reached, peer) })
-		if r := log.LastReign(); r != nil && r.Leader == n && isQuorum {
+		if r := log.LastTenure(); r != nil && r.Leader == n && isQuorum {
 			return reached
 		}
 		if len(reached) > len(most) {

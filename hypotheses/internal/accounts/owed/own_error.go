@@ -107,13 +107,13 @@ func (j *Judge) explainByErrors(e *model.Episode) (x *model.Explanation, says st
 // about, since the others rightly warn of that node. f may be nil.
 func (e *ownError) reachesSymptom(s *rules.Symptom, f *rules.Finding) bool {
 	isBlamed := f != nil && slices.Contains(f.Nodes, e.node)
-	mayBeInvolved := e.node == 0 || s.Reign == nil || isBlamed || stopsWrites(s, e.node)
+	mayBeInvolved := e.node == 0 || s.Tenure == nil || isBlamed || stopsWrites(s, e.node)
 	return mayBeInvolved || e.rank() >= errorOnPath || classify(e.line.Text) >= anError
 }
 
 // stopsWrites reports whether the step at which writes stop is one of a node's.
 func stopsWrites(s *rules.Symptom, n model.NodeID) bool {
-	if s.Reign != nil && n == s.Reign.Leader {
+	if s.Tenure != nil && n == s.Tenure.Leader {
 		return s.Steps&(rules.Appended|rules.Sent|rules.Committed) != 0
 	}
 	return slices.Contains(s.Followers, n) && s.Steps&(rules.Answered|rules.Counted|rules.Applied) != 0
@@ -212,7 +212,7 @@ func stopsSending(s *rules.Symptom, last *recent.Line) bool {
 // isInPlaceOfSend reports whether a leader that sends to no peer logs an error without the words of a failed call. That it mentions a
 // message then does not make it the error of a missing peer. last may be nil.
 func isInPlaceOfSend(s *rules.Symptom, last *recent.Line, text string) bool {
-	isOfLeader := last != nil && s.HasLeader() && last.Node == s.Reign.Leader
+	isOfLeader := last != nil && s.HasLeader() && last.Node == s.Tenure.Leader
 	return isOfLeader && !hasRoutineWord(text) && stopsSending(s, last)
 }
 
@@ -224,7 +224,7 @@ func isOfLeaderlessClient(s *rules.Symptom, last *recent.Line) bool {
 		return false
 	}
 
-	wasLedSince := s.Reign != nil && s.Reign.Lines.Last().At >= last.At
+	wasLedSince := s.Tenure != nil && s.Tenure.Lines.Last().At >= last.At
 	return !wasLedSince && s.Runs(last.Node)
 }
 

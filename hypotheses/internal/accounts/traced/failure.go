@@ -137,7 +137,7 @@ func (r *run) remains(b *audit.Breach) bool {
 
 	switch {
 	case b.Rule.Name == causes.TwoLeaders:
-		return !slices.ContainsFunc(r.log.Reigns, func(later recent.Reign) bool { return later.Term > int64(b.Term) })
+		return !slices.ContainsFunc(r.log.Tenures, func(later recent.Tenure) bool { return later.Term > int64(b.Term) })
 	case b.IsHarm:
 		return true
 	case b.Rule.Part == rules.PersistPart: // most nodes have lost their state, so that a new life has begun

@@ -56,12 +56,12 @@ func (r *run) describeStall(x *suspect) *check.Result {
 
 	// The first two points are no leader and a dropped proposal. Only a later one rules them out.
 	broken := "broken rule: " + x.rule.Title
-	if reign := r.findReign(role.Term); reign != nil && slices.Index(catalogue.Points, point) > 1 {
-		leader := r.NodeName(reign.Leader)
+	if tenure := r.findTenure(role.Term); tenure != nil && slices.Index(catalogue.Points, point) > 1 {
+		leader := r.NodeName(tenure.Leader)
 		incident.Leader = &leader
 		incident.RuleOut(catalogue.NoLeader, say.Wording{Template: "{node} was elected", Nodes: []string{leader}}.Clause())
 		incident.RuleOut(catalogue.ProposalDropped, "the failure comes at a later stage")
-		r.countExchange(x, reign).Record(incident, point)
+		r.countExchange(x, tenure).Record(incident, point)
 
 		if x.stall&rules.Committed != 0 && r.servesClients() {
 			incident.State, incident.MemberPoint = check.Impaired, point.Name
@@ -75,17 +75,17 @@ func (r *run) describeStall(x *suspect) *check.Result {
 	return incident
 }
 
-// findReign returns the newest reign up to a term, or nil.
-func (r *run) findReign(term model.Term) *recent.Reign {
-	if k := generic.LastIndex(r.log.Reigns, func(reign recent.Reign) bool { return reign.Term <= int64(term) }); k >= 0 {
-		return &r.log.Reigns[k]
+// findTenure returns the newest tenure up to a term, or nil.
+func (r *run) findTenure(term model.Term) *recent.Tenure {
+	if k := generic.LastIndex(r.log.Tenures, func(tenure recent.Tenure) bool { return tenure.Term <= int64(term) }); k >= 0 {
+		return &r.log.Tenures[k]
 	}
 	return nil
 }
 
 // listConcerned returns the followers whose messages a finding is about. For the leader alone, those are the ones that respond to it.
-func (r *run) listConcerned(x *suspect, reign *recent.Reign, lines recent.Lines) []model.NodeID {
-	followers := generic.Filter(r.log.Voters, func(n model.NodeID) bool { return n != reign.Leader })
+func (r *run) listConcerned(x *suspect, tenure *recent.Tenure, lines recent.Lines) []model.NodeID {
+	followers := generic.Filter(r.log.Voters, func(n model.NodeID) bool { return n != tenure.Leader })
 	concerned := generic.Filter(followers, func(n model.NodeID) bool {
 		isPeer := x.rule != &rules.NoCommit.Rule && x.claim.Site != nil && x.claim.Site.Peer == n
 		return isPeer || slices.Contains(x.claim.Nodes, n)
@@ -96,16 +96,16 @@ func (r *run) listConcerned(x *suspect, reign *recent.Reign, lines recent.Lines)
 	return generic.Filter(followers, func(n model.NodeID) bool { return 2*len(lines.With(n).Received()) > len(lines.With(n).Sent()) })
 }
 
-// countExchange counts the messages between a leader and the followers of a finding, from its first line in that reign on.
-func (r *run) countExchange(x *suspect, reign *recent.Reign) where.Exchange {
-	since, until := max(x.since, reign.Start()), reign.Lines.Last().At
-	lines := reign.Lines.Since(since)
-	exchange := where.Exchange{Leader: r.NodeName(reign.Leader), Followers: "followers",
+// countExchange counts the messages between a leader and the followers of a finding, from its first line in that tenure on.
+func (r *run) countExchange(x *suspect, tenure *recent.Tenure) where.Exchange {
+	since, until := max(x.since, tenure.Start()), tenure.Lines.Last().At
+	lines := tenure.Lines.Since(since)
+	exchange := where.Exchange{Leader: r.NodeName(tenure.Leader), Followers: "followers",
 		Commit: model.Index(max(r.last.Logged(model.Index(max(r.log.CommitAt(until), 0))), 0))}
 
-	followers := r.listConcerned(x, reign, lines)
+	followers := r.listConcerned(x, tenure, lines)
 	for _, n := range followers {
-		own := r.log.Of(n).Since(since).Until(until).With(reign.Leader)
+		own := r.log.Of(n).Since(since).Until(until).With(tenure.Leader)
 		exchange.Sent += len(lines.With(n).Sent(model.MsgApp, model.MsgSnap))
 		exchange.Received += len(own.Received(model.MsgApp, model.MsgSnap))
 		exchange.Responses += len(own.Sent(model.MsgAppResp))
@@ -115,7 +115,7 @@ func (r *run) countExchange(x *suspect, reign *recent.Reign) where.Exchange {
 		exchange.Followers, _ = say.Named(r.names(followers)).Text()
 	}
 
-	if index, copies := r.findStuckEntry(reign); x.rule == &rules.NoCommit.Rule && index > 0 {
+	if index, copies := r.findStuckEntry(tenure); x.rule == &rules.NoCommit.Rule && index > 0 {
 		exchange.Entry = model.Index(r.last.Logged(model.Index(index)))
 		exchange.Acknowledged, exchange.Voters = len(copies)+1, len(r.log.Voters)
 	}

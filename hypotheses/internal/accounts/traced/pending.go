@@ -52,8 +52,8 @@ func (r *run) describeEnding() *model.Ending {
 		}
 	}
 
-	if reign := r.log.LastReign(); reign != nil && r.covers(stage.Commits) && !r.isFaulted(reign.Lines[0].Proof.Lane) {
-		if index, copies := r.findStuckEntry(reign); len(copies) > 0 && len(copies)+1 >= r.log.Majority() {
+	if tenure := r.log.LastTenure(); tenure != nil && r.covers(stage.Commits) && !r.isFaulted(tenure.Lines[0].Proof.Lane) {
+		if index, copies := r.findStuckEntry(tenure); len(copies) > 0 && len(copies)+1 >= r.log.Majority() {
 			due := copies[max(0, r.log.Majority()-2)]
 			add(model.PendingCommit, due, model.Committed, "{Node} did not commit entry {index} for {age}, although a majority had it",
 				say.Values{"index": say.Index(due.Proof, index)})

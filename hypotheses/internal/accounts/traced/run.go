@@ -108,20 +108,20 @@ func (r *run) countRunning() int {
 	}))
 }
 
-// isLed reports whether the leader of a reign hears from a majority up to the end. reign may be nil.
-func (r *run) isLed(reign *recent.Reign) bool {
-	return reign != nil && r.hasMajority(reign.Lines.Since(r.log.End-patience))
+// isLed reports whether the leader of a tenure hears from a majority up to the end. tenure may be nil.
+func (r *run) isLed(tenure *recent.Tenure) bool {
+	return tenure != nil && r.hasMajority(tenure.Lines.Since(r.log.End-patience))
 }
 
 // servesClients reports whether the last leader has applied all its entries, so that only single members are affected.
 func (r *run) servesClients() bool {
-	reign := r.log.LastReign()
-	if reign == nil {
+	tenure := r.log.LastTenure()
+	if tenure == nil {
 		return false
 	}
 
-	last := max(reign.Lines.Of(model.Proposed).Highest(recent.IndexOf), reign.Lines.Sent(model.MsgApp).Highest((*recent.Line).End))
-	return last > 0 && r.log.Run(reign.Leader).Of(model.Applied).Highest(recent.IndexOf) >= last
+	last := max(tenure.Lines.Of(model.Proposed).Highest(recent.IndexOf), tenure.Lines.Sent(model.MsgApp).Highest((*recent.Line).End))
+	return last > 0 && r.log.Run(tenure.Leader).Of(model.Applied).Highest(recent.IndexOf) >= last
 }
 
 // findLastProgress returns the first line that applies the highest index, or nil.
@@ -148,16 +148,16 @@ func (r *run) findAwaited() (proposal, applied *recent.Line) {
 	return proposal, r.log.All.Of(model.Applied).Find(func(l *recent.Line) bool { return hashOf(l) == hashOf(proposal) })
 }
 
-// findStuckEntry returns the first entry of a reign that has not committed, and the replies that acknowledge it. It is 0 if there is none.
-func (r *run) findStuckEntry(reign *recent.Reign) (index int64, copies recent.Lines) {
+// findStuckEntry returns the first entry of a tenure that has not committed, and the replies that acknowledge it. It is 0 if there is none.
+func (r *run) findStuckEntry(tenure *recent.Tenure) (index int64, copies recent.Lines) {
 	commit := r.log.CommitAt(r.log.End)
-	entry := reign.Lines.Of(model.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
+	entry := tenure.Lines.Of(model.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
 	if entry == nil {
 		return 0, nil
 	}
 
 	for _, n := range r.log.Voters {
-		if sent := reign.Lines.With(n).Sent().Find(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= entry.Index }); sent != nil {
+		if sent := tenure.Lines.With(n).Sent().Find(func(l *recent.Line) bool { return l.IsAccepted() && l.End() >= entry.Index }); sent != nil {
 			copies = append(copies, sent.Reply)
 		}
 	}

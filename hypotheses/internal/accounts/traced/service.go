@@ -42,7 +42,7 @@ func (r *run) testsService(kind testfail.Kind) bool {
 func (r *run) isServing() bool {
 	applied := r.findLastProgress()
 	isApplying := applied != nil && r.log.End-applied.At < patience
-	return r.isLed(r.log.LastReign()) && (isApplying || r.servesClients())
+	return r.isLed(r.log.LastTenure()) && (isApplying || r.servesClients())
 }
 
 // findAgreed returns the index up to which the trace clears Raft of a service's failure, or 0. That takes positive evidence.

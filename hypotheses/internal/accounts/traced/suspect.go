@@ -122,8 +122,8 @@ func (r *run) findSite(part rules.Part) *model.Location {
 
 	// A follower's commit is in its handler of appends.
 	lines, want := r.log.All, actingLines[part]
-	if reign := r.log.LastReign(); part == rules.CommitPart && reign != nil {
-		lines = reign.Lines
+	if tenure := r.log.LastTenure(); part == rules.CommitPart && tenure != nil {
+		lines = tenure.Lines
 	}
 
 	acted := lines.Where(func(l *recent.Line) bool { return l.Kind == want.Kind && l.Type == want.Type }).Last()

@@ -28,15 +28,15 @@ func (r *run) findWait() time.Duration {
 // listStalls returns what the cluster was failing to do while the test waited, the best description first.
 func (r *run) listStalls() []rules.Steps {
 	since := r.log.End - r.findWait()
-	reigns := generic.Filter(r.log.Reigns, func(reign recent.Reign) bool { return r.hasMajority(reign.Lines.Since(since)) })
+	tenures := generic.Filter(r.log.Tenures, func(tenure recent.Tenure) bool { return r.hasMajority(tenure.Lines.Since(since)) })
 
 	// Among several recent leaders, one is stable only if it has outlasted an election timeout by a margin.
-	isStable := func(reign recent.Reign) bool {
-		return r.isLed(&reign) && (len(reigns) == 1 || reign.Lines.Span() > patience*3/2)
+	isStable := func(tenure recent.Tenure) bool {
+		return r.isLed(&tenure) && (len(tenures) == 1 || tenure.Lines.Span() > patience*3/2)
 	}
-	elections := generic.Filter(r.log.Reigns, func(reign recent.Reign) bool { return reign.Lines.Last().At >= since })
+	elections := generic.Filter(r.log.Tenures, func(tenure recent.Tenure) bool { return tenure.Lines.Last().At >= since })
 	switch {
-	case slices.ContainsFunc(reigns, isStable):
+	case slices.ContainsFunc(tenures, isStable):
 		return []rules.Steps{writeSteps, rules.Steady, rules.Elected}
 	case len(elections) >= 3: // a single change of leader is the normal result of a fault
 		return []rules.Steps{rules.Steady, writeSteps, rules.Elected}
@@ -111,7 +111,7 @@ func (r *run) listBroken(kind testfail.Kind, steps rules.Steps) (found []*suspec
 
 // findStuckWrite returns a broken rule that blocks writes at the end of the trace, whatever the test observed, or nil.
 func (r *run) findStuckWrite() *suspect {
-	if reign := r.log.LastReign(); reign == nil || len(reign.Lines.Of(model.Proposed)) == 0 || r.servesClients() || r.isServing() {
+	if tenure := r.log.LastTenure(); tenure == nil || len(tenure.Lines.Of(model.Proposed)) == 0 || r.servesClients() || r.isServing() {
 		return nil
 	}
 

@@ -16,7 +16,7 @@ type Log struct {
 	Voters   []model.NodeID
 	Facts    stage.Facts // what any of the lines shows
 	OneSided stage.Facts // those of them that only the sends show, or only the receipts
-	Reigns   []Reign     // by term
+	Tenures  []Tenure    // by term
 
 	KeptSince  time.Duration // before which some node's lines are left out; 0 if all are kept
 	End        time.Duration // the time of the last line before the final shutdown
@@ -36,15 +36,15 @@ type Log struct {
 // NodeName implements [model.Namer].
 func (log *Log) NodeName(id model.NodeID) string { return log.timeline.NodeName(id) }
 
-// A Reign is the kept lines of a tenure.
-type Reign struct {
+// A Tenure is one of the timeline, with its kept lines.
+type Tenure struct {
 	*timeline.Tenure
 	Term  int64 // that of the tenure, as a line has it
 	Lines Lines // at least one
 }
 
 // Start returns the time of the first line.
-func (r *Reign) Start() time.Duration { return r.Lines[0].At }
+func (r *Tenure) Start() time.Duration { return r.Lines[0].At }
 
 // Due returns the time before which all work must have begun that is overdue at the end.
 func (log *Log) Due() time.Duration { return log.End - log.Grace }
@@ -52,12 +52,12 @@ func (log *Log) Due() time.Duration { return log.End - log.Grace }
 // Majority returns the size of a quorum.
 func (log *Log) Majority() int { return len(log.Voters)/2 + 1 }
 
-// LastReign returns the newest reign, or nil.
-func (log *Log) LastReign() *Reign {
-	if len(log.Reigns) == 0 {
+// LastTenure returns the newest tenure, or nil.
+func (log *Log) LastTenure() *Tenure {
+	if len(log.Tenures) == 0 {
 		return nil
 	}
-	return &log.Reigns[len(log.Reigns)-1]
+	return &log.Tenures[len(log.Tenures)-1]
 }
 
 // Of returns a node's lines, of which there may be none.

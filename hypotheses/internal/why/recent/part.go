@@ -15,10 +15,10 @@ func (log *Log) Among(nodes []model.NodeID, failure time.Duration) *Log {
 	part.End, part.whole = failure, log
 	part.All = log.All.Until(failure).Where(func(l *Line) bool { return slices.Contains(nodes, l.Node) })
 
-	part.Reigns = nil
-	for _, r := range log.Reigns {
+	part.Tenures = nil
+	for _, r := range log.Tenures {
 		if r.Lines = r.Lines.Until(failure); len(r.Lines) > 0 && slices.Contains(nodes, r.Leader) {
-			part.Reigns = append(part.Reigns, r)
+			part.Tenures = append(part.Tenures, r)
 		}
 	}
 

@@ -39,7 +39,7 @@ func Read(t *timeline.Timeline, voters []model.NodeID, grace time.Duration, p ti
 	log.findOneSided()
 	log.findFirstIndex()
 	log.retypeBlankAppends()
-	log.findReigns(t)
+	log.findTenures(t)
 	return log
 }
 
@@ -272,13 +272,13 @@ func (log *Log) retypeBlankAppends() {
 	}
 }
 
-// findReigns lists the tenures that the kept lines reach.
-func (log *Log) findReigns(t *timeline.Timeline) {
+// findTenures lists the tenures that the kept lines reach.
+func (log *Log) findTenures(t *timeline.Timeline) {
 	for _, ten := range t.Tenures() {
 		before, end := &Line{Proof: ten.Lane.Proof(ten.Begin - 1)}, &Line{Proof: ten.Lane.Proof(ten.End)}
 		lines := log.lines[ten.Leader].After(before).Before(end)
 		if len(lines) > 0 {
-			log.Reigns = append(log.Reigns, Reign{Tenure: ten, Term: int64(ten.Term), Lines: lines})
+			log.Tenures = append(log.Tenures, Tenure{Tenure: ten, Term: int64(ten.Term), Lines: lines})
 		}
 	}
 }

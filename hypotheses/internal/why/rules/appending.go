@@ -62,7 +62,7 @@ func findUnansweredAppends(k *link) *Finding {
 		return nil
 	}
 
-	values := say.Values{"sender": say.Node(k, k.Reign.Leader), "which": say.Words("")}
+	values := say.Values{"sender": say.Node(k, k.Tenure.Leader), "which": say.Words("")}
 	if len(replies) > 0 && unanswered.Any((*recent.Line).HasEntries) { // it responds to heartbeats
 		values["which"] = say.Words(" with entries")
 	}
@@ -98,7 +98,7 @@ func findSlowResponses(k *link) *Finding {
 	const newest = 20
 
 	// Requests and replies are paired by their order, which holds if each is answered in the end.
-	run := k.Run(k.follower).With(k.Reign.Leader)
+	run := k.Run(k.follower).With(k.Tenure.Leader)
 	requests, replies := run.Received(model.MsgApp), run.Sent(model.MsgAppResp)
 	failures := k.leader.Of(model.SendFailed)
 
@@ -197,7 +197,7 @@ func findRejectedMatch(k *link) *Finding {
 	}
 
 	held, ack := recent.Held(k.own.Until(rejected.Last().At))
-	if earlier, earlierAck := k.HeldBefore(k.follower, k.Reign.Term); earlier > held {
+	if earlier, earlierAck := k.HeldBefore(k.follower, k.Tenure.Term); earlier > held {
 		held, ack = earlier, earlierAck
 	}
 	// A tracer shows no compaction, and a node may compact all that it has committed.

@@ -57,13 +57,13 @@ func findMissingApply(s *Symptom, n model.NodeID) *Finding {
 	const newest = 8
 
 	run := s.Run(n)
-	isInvolved := slices.Contains(s.Followers, n) || s.Reign != nil && n == s.Reign.Leader
+	isInvolved := slices.Contains(s.Followers, n) || s.Tenure != nil && n == s.Tenure.Leader
 	if !isInvolved || !s.Runs(n) {
 		return nil
 	}
 
 	// A witness stores entries and never applies any. Its code is correct, unless no follower applies.
-	isApplyingFollower := func(l *recent.Line) bool { return s.Reign != nil && l.Node != s.Reign.Leader && n != s.Reign.Leader }
+	isApplyingFollower := func(l *recent.Line) bool { return s.Tenure != nil && l.Node != s.Tenure.Leader && n != s.Tenure.Leader }
 	if run[0].Proof.Lane.Shows(model.Applied) == 0 && s.All.Of(model.Applied).Any(isApplyingFollower) {
 		return nil
 	}
@@ -122,7 +122,7 @@ func (s *Symptom) partBehindApply(n model.NodeID) Part {
 		return HangPart
 	case len(s.Run(n).Received(model.MsgSnap)) > 0:
 		return SnapshotPart
-	case s.Reign != nil && n == s.Reign.Leader:
+	case s.Tenure != nil && n == s.Tenure.Leader:
 		return CommitPart
 	}
 	return AppendPart

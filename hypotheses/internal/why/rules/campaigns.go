@@ -212,7 +212,7 @@ func findUnusedWins(s *Symptom) *Finding {
 	var unused []*campaign
 	for _, n := range s.Voters {
 		for _, c := range listCampaigns(s.Of(n).Since(s.Since - s.Grace)) {
-			hasLed := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool { return r.Term == c.ask.Term })
+			hasLed := slices.ContainsFunc(s.Tenures, func(r recent.Tenure) bool { return r.Term == c.ask.Term })
 			if len(c.grants)+1 < s.Majority() || len(c.grants) == 0 || hasLed {
 				continue
 			}
@@ -241,7 +241,7 @@ func findUnusedWins(s *Symptom) *Finding {
 	if f == nil {
 		return nil
 	}
-	if !s.Facts.Has(stage.Roles) && len(s.Reigns) == 0 { // it may lead, and send nothing
+	if !s.Facts.Has(stage.Roles) && len(s.Tenures) == 0 { // it may lead, and send nothing
 		return f.in(CampaignPart, SendPart)
 	}
 	if len(c.grants) >= s.Majority() { // its own vote is not needed, so the grants may not reach the count at all

@@ -46,7 +46,7 @@ var NoCommit = &Rule{
 		Paper: "figure 2, rules for leaders",
 	},
 	Point: catalogue.NoCommitAdvance, IsOmission: true,
-	Check: &Check{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit),
+	Check: &Check{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachTenure(findMissingCommit),
 		Requires: []*Rule{matchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true,
 		Covers: []string{causes.WrongQuorum, causes.LeaderUnmatched}},
 }
@@ -54,7 +54,7 @@ var NoCommit = &Rule{
 func findMissingCommit(s *Symptom) *Finding {
 	const newest = 8 // entries; where each commits with the next write, the last may not be overdue yet
 
-	r := s.Reign
+	r := s.Tenure
 	entries := r.Lines.Of(model.Proposed)
 	if len(entries) == 0 { // an entry that follows a write is of the leader's own term
 		if write := r.Lines.Of(model.Proposing).First(); write != nil {
@@ -94,7 +94,7 @@ func indexOfEntry(l *recent.Line) int64 {
 }
 
 // findUncommitted finds an entry that does not commit within a wait after a majority has acknowledged it.
-func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.Duration) *Finding {
+func findUncommitted(s *Symptom, r *recent.Tenure, entry *recent.Line, wait time.Duration) *Finding {
 	index, later := indexOfEntry(entry), r.Lines.Since(entry.At)
 
 	if lacksOwnCopy(later, index) {

@@ -35,7 +35,7 @@ var NoBackOff = &Rule{
 		Requires: []*Rule{WrongPrevTerm, MatchRejected, prevIsNext}},
 }
 
-// listLastingRejections returns the appends whose rejections reach the leader, if those go on to the end of its reign.
+// listLastingRejections returns the appends whose rejections reach the leader, if those go on to the end of its tenure.
 func (k *link) listLastingRejections() recent.Lines {
 	rejected := k.listRejectedSends().Where(func(l *recent.Line) bool { return l.Index != recent.Unknown })
 	if len(rejected) < repeated || rejected.Span() < k.Grace/2 || k.hasRecovered(rejected) {
@@ -143,7 +143,7 @@ func findUncountedAcks(k *link) *Finding {
 	accepted := k.leader.Sent(model.MsgApp).Where(func(l *recent.Line) bool {
 		return l.IsAccepted() && l.HasEntries() && l.End() != recent.Unknown
 	})
-	accepted = accepted.Where(func(l *recent.Line) bool { return l.Reply.At < k.Reign.Lines.Last().At-max(k.Beat, handling) })
+	accepted = accepted.Where(func(l *recent.Line) bool { return l.Reply.At < k.Tenure.Lines.Last().At-max(k.Beat, handling) })
 	rows := k.leader.Of(model.ProgressRow)
 	if len(accepted) == 0 {
 		return nil
@@ -161,7 +161,7 @@ func findUncountedAcks(k *link) *Finding {
 	}
 	uncounted, last := accepted[first:], accepted.Last()
 	staysLow := len(rows) == 0 || rows.Last().Match < last.End()
-	isLasting := len(uncounted) > 0 && staysLow && k.Reign.Lines.Last().At-last.Reply.At >= k.Grace/2
+	isLasting := len(uncounted) > 0 && staysLow && k.Tenure.Lines.Last().At-last.Reply.At >= k.Grace/2
 	if len(uncounted) < repeated && !isLasting {
 		return nil
 	}
@@ -174,7 +174,7 @@ func findUncountedAcks(k *link) *Finding {
 	row := rowAfter(last)
 	values := say.Values{"peer": k.peer(), "count": say.Count(len(uncounted)), "error": say.Words("too low"), "want.index": endOf(last)}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
-		unchanged := k.ProveAbsence(k.Reign.Leader, timeline.LineOf(model.ProgressRow), len(uncounted), last.Reply, k.Reign.Lines.Last())
+		unchanged := k.ProveAbsence(k.Tenure.Leader, timeline.LineOf(model.ProgressRow), len(uncounted), last.Reply, k.Tenure.Lines.Last())
 		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""),
 			expect(last.Reply, "match should become {}", endOf(last))).in(ProgressPart, StepDownPart).
 			advising("On a successful reply, set matchIndex to prevLogIndex + len(entries) of the request. " + checkReplyTerms).
@@ -195,7 +195,7 @@ func findUncountedAcks(k *link) *Finding {
 func (s *Symptom) countsMajorityAt(index int64) bool {
 	copies := 1
 	for _, n := range s.Voters {
-		if row := s.Reign.Lines.With(n).Of(model.ProgressRow).Last(); n != s.Reign.Leader && row != nil && row.Match >= index {
+		if row := s.Tenure.Lines.With(n).Of(model.ProgressRow).Last(); n != s.Tenure.Leader && row != nil && row.Match >= index {
 			copies++
 		}
 	}
@@ -270,7 +270,7 @@ func findHighMatch(k *link) *Finding {
 
 	// Whichever append a reply belongs to, it acknowledges no more than had been sent. Either end may have the line.
 	sent := k.leader.Before(row).Sent(model.MsgApp)
-	accepted, _ := recent.Heard(k.Reign.Lines, k.follower)
+	accepted, _ := recent.Heard(k.Tenure.Lines, k.follower)
 	held, _ := recent.Held(k.own)
 	most := max(sent.Highest((*recent.Line).End), accepted, held)
 

@@ -36,7 +36,7 @@ var Panic = &Rule{
 func findPanic(s *Symptom) *Finding {
 	for _, crash := range s.All.Since(s.Since - 2*s.Grace).Of(model.Panicked) {
 		n := crash.Node
-		isInvolved := slices.Contains(s.Followers, n) || s.Reign != nil && n == s.Reign.Leader
+		isInvolved := slices.Contains(s.Followers, n) || s.Tenure != nil && n == s.Tenure.Leader
 		hasRestarted := s.Runs(n) && s.Run(n)[0].At > crash.At
 		if !isInvolved || hasRestarted {
 			continue

@@ -172,24 +172,24 @@ func (s *Symptom) isUnrelated(c *Claim) bool {
 
 // isBystander reports whether a claim blames only followers for an entry that the leader already counts on a majority.
 func (s *Symptom) isBystander(c *Claim) bool {
-	if s.Steps != Committed || s.Reign == nil {
+	if s.Steps != Committed || s.Tenure == nil {
 		return false
 	}
-	blamesFollowers := len(c.Nodes) > 0 && !slices.Contains(c.Nodes, s.Reign.Leader)
+	blamesFollowers := len(c.Nodes) > 0 && !slices.Contains(c.Nodes, s.Tenure.Leader)
 	return blamesFollowers && s.countsMajorityAt(s.CommitAt(s.End)+1)
 }
 
 // isOffWritePath reports whether a line is a failed request without which a lasting leader could commit. Where leaders change, any
 // failed request may have started an election.
 func (s *Symptom) isOffWritePath(failure *recent.Line) bool {
-	if failure.Kind != model.SendFailed || !s.IsDown || !s.HasLeader() || !s.isLasting(s.Reign) {
+	if failure.Kind != model.SendFailed || !s.IsDown || !s.HasLeader() || !s.isLasting(s.Tenure) {
 		return false
 	}
-	if failure.Node != s.Reign.Leader { // a follower's responses and forwarded writes are on the path
+	if failure.Node != s.Tenure.Leader { // a follower's responses and forwarded writes are on the path
 		return failure.Type == model.MsgVote || failure.Type == model.MsgPreVote
 	}
 
-	return s.hasResponsiveMajority() || failsOnlyHeartbeats(s.Reign.Lines.Since(s.Since).With(failure.Peer))
+	return s.hasResponsiveMajority() || failsOnlyHeartbeats(s.Tenure.Lines.Since(s.Since).With(failure.Peer))
 }
 
 // hasResponsiveMajority reports whether the leader and the voters that respond to it without an error or a rejection are a majority.
@@ -197,7 +197,7 @@ func (s *Symptom) isOffWritePath(failure *recent.Line) bool {
 func (s *Symptom) hasResponsiveMajority() bool {
 	count := 1
 	for _, n := range s.Voters {
-		link := s.Reign.Lines.Since(s.Since).With(n)
+		link := s.Tenure.Lines.Since(s.Since).With(n)
 		responses := link.Received(model.MsgAppResp, model.MsgHeartbeatResp)
 		hasTrouble := len(link.Of(model.SendFailed)) > 0 || responses.Any((*recent.Line).Fails)
 		if len(responses.Since(s.Due())) > 0 && !hasTrouble {
@@ -287,11 +287,11 @@ func (s *Symptom) findHang(c *Claim) *Claim {
 //	node1.log  received message peer=2 type=AppendEntriesReply match=4    100 times
 //	node1.log  progress         peer=2 match=3                            30 times among them
 func (s *Symptom) findBacklog(c *Claim) *Claim {
-	if c.Rule != AckNotCounted || c.Site == nil || s.Reign == nil {
+	if c.Rule != AckNotCounted || c.Site == nil || s.Tenure == nil {
 		return nil
 	}
 
-	link := s.Reign.Lines.With(c.Site.Peer)
+	link := s.Tenure.Lines.With(c.Site.Peer)
 	row := link.Of(model.ProgressRow).Last()
 	if row == nil {
 		return nil

@@ -27,11 +27,11 @@ var WrongIndex = &Rule{
 		Step:  "Append the command with the current term, and return the index of that entry",
 		Paper: "figure 2, rules for leaders",
 	},
-	Check: &Check{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: forEachReign(findRepeatedIndex)},
+	Check: &Check{Explains: Appended | Sent | Counted | Committed | Told, Needs: stage.NewEntries, Find: forEachTenure(findRepeatedIndex)},
 }
 
 func findRepeatedIndex(s *Symptom) *Finding {
-	entries := s.Reign.Lines.Of(model.Proposed)
+	entries := s.Tenure.Lines.Of(model.Proposed)
 	last := entries.Last()
 	if f := s.findMissingEntry(last); f != nil {
 		return f
@@ -53,7 +53,7 @@ func (s *Symptom) findMissingEntry(write *recent.Line) *Finding {
 
 	run := s.Run(write.Node)
 	last := s.findLogEnd(run.Before(write))
-	previous := s.Reign.Lines.Before(write).Of(model.Proposed).Last()
+	previous := s.Tenure.Lines.Before(write).Of(model.Proposed).Last()
 	isItsEntry := func(l *recent.Line) bool {
 		isTaken := previous != nil && previous.Index == write.Index
 		return l.Kind == s.LogEndKind && l.Index == write.Index && l.Index > 0 && !isTaken
@@ -68,7 +68,7 @@ func (s *Symptom) findMissingEntry(write *recent.Line) *Finding {
 
 	// Where only saves show the log, the entry may be in memory.
 	if !s.Facts.Has(stage.Assignments) && write.Index > last.Index {
-		if s.Reign.Lines.After(write).Sent(model.MsgApp).Highest((*recent.Line).End) >= write.Index {
+		if s.Tenure.Lines.After(write).Sent(model.MsgApp).Highest((*recent.Line).End) >= write.Index {
 			return nil
 		}
 		return f.in(ProposePart, PersistPart).saying("{Leader} returned index {index} for a new command, but {its|their} saved log {ends}")
@@ -133,7 +133,7 @@ func findRefusedCommands(s *Symptom) *Finding {
 		return nil
 	}
 
-	lines := s.Reign.Lines.Since(s.Since - handling)
+	lines := s.Tenure.Lines.Since(s.Since - handling)
 	writes := lines.Of(model.Proposing)
 	refusals := lines.Where(func(l *recent.Line) bool {
 		isError := l.Kind == model.ProposalDropped || l.Kind == model.Replied && strings.Contains(strings.ToLower(l.Text), "leader")
@@ -144,7 +144,7 @@ func findRefusedCommands(s *Symptom) *Finding {
 	}
 
 	last := refusals.Last()
-	return blame(last, len(refusals), say.Values{"term": termAt(last, s.Reign.Term)},
+	return blame(last, len(refusals), say.Values{"term": termAt(last, s.Tenure.Term)},
 		mark(lines.Before(last).Sent(recent.FromLeader...).Last(), "it leads"), mark(last, "")).in(ProposePart, ClientPart)
 }
 
@@ -169,7 +169,7 @@ func findStuckProposals(s *Symptom) *Finding {
 		return nil
 	}
 
-	lines := s.Reign.Lines
+	lines := s.Tenure.Lines
 	last := lines.Of(model.Proposed).Last()
 	if last != nil {
 		lines = lines.After(last)
@@ -182,7 +182,7 @@ func findStuckProposals(s *Symptom) *Finding {
 	}
 	return blame(writes[0], len(writes), say.Values{"count": say.Count(len(writes))}, mark(last, "the last entry"),
 		mark(writes[0], `no "proposed" follows`), mark(writes.Last(), "")).in(ProposePart, HangPart).
-		given(s.ProveAbsence(s.Reign.Leader, timeline.LineOf(model.Proposed), len(writes), writes[0], nil))
+		given(s.ProveAbsence(s.Tenure.Leader, timeline.LineOf(model.Proposed), len(writes), writes[0], nil))
 }
 
 // clientNotTold is broken if a write commits, and its client waits in vain:
@@ -208,10 +208,10 @@ var clientNotTold = &Rule{
 func findUntoldClients(s *Symptom) *Finding {
 	const newest = 20
 
-	if s.Reign == nil {
+	if s.Tenure == nil {
 		return nil
 	}
-	lines := s.Reign.Lines
+	lines := s.Tenure.Lines
 	timeouts := lines.Of(model.ProposalTimedOut).Newest(newest)
 
 	// Without an index, the write is the oldest that has had no result: each write before the timeout must have committed.

@@ -41,9 +41,9 @@ func (s *Symptom) findLoss(n model.NodeID) *Finding {
 // hearsIntactMajority reports whether the last leader has a majority with the running followers that have lost no entries, and that
 // respond after a moment.
 func (s *Symptom) hearsIntactMajority(since time.Duration) bool {
-	received, count := s.Reign.Lines.Since(since).Received(), 1
+	received, count := s.Tenure.Lines.Since(since).Received(), 1
 	for _, n := range s.Voters {
-		responds := n != s.Reign.Leader && received.With(n).Any(func(l *recent.Line) bool { return l.Type.IsResponse() })
+		responds := n != s.Tenure.Leader && received.With(n).Any(func(l *recent.Line) bool { return l.Type.IsResponse() })
 		if responds && s.Runs(n) && s.findLoss(n) == nil {
 			count++
 		}
@@ -66,7 +66,7 @@ func findLostLog(s *Symptom, n model.NodeID) *Finding {
 
 	// A follower's restart does not explain an outage that began before it, if the leader does not need that follower.
 	start := s.Of(n).Of(model.Booted).Last()
-	isLedThroughout := start != nil && s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
+	isLedThroughout := start != nil && s.HasLeader() && s.Tenure.Start() < start.At && s.Tenure.Leader != n
 	isDuringOutage := isLedThroughout && s.IsDown && s.Since < start.At
 	if isDuringOutage && s.hearsIntactMajority(start.At) {
 		return nil

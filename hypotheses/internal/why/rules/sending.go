@@ -44,7 +44,7 @@ func (k *link) listRejectedSends() recent.Lines {
 
 // keepRejected returns the appends that are rejected for their contents. If the follower has a later term, only logged terms show that.
 func (k *link) keepRejected(appends recent.Lines) recent.Lines {
-	hasLaterTerm := k.Reign.Term > 0 && k.own.Sent(model.MsgAppResp).Highest(recent.TermOf) > k.Reign.Term
+	hasLaterTerm := k.Tenure.Term > 0 && k.own.Sent(model.MsgAppResp).Highest(recent.TermOf) > k.Tenure.Term
 	return appends.Where(func(l *recent.Line) bool {
 		return l.IsRejected() && (!hasLaterTerm || min(l.Term, l.Reply.Term) != recent.Unknown)
 	})
@@ -131,7 +131,7 @@ func findWrongPrevTerm(k *link) *Finding {
 	values := say.Values{"got.term": field(last, model.HasLogTerm), "got.index": indexOf(last), "want.term": want}
 	f := blame(cmp.Or(k.appends.Last(), last), len(wrong), values, mark(entry, "that entry"), expect(last, "prev_log_term should be {}", want),
 		mark(last.Reply, ""))
-	f.Nodes[0] = k.Reign.Leader
+	f.Nodes[0] = k.Tenure.Leader
 	return f
 }
 
@@ -146,16 +146,16 @@ func (s *Symptom) startsWithEntry(term int64) bool {
 // listEntryTerms returns the lines that give the terms of the leader's entries: its own, and those that had committed before.
 func (s *Symptom) listEntryTerms() map[int64]*recent.Line {
 	terms := map[int64]*recent.Line{}
-	committed := s.CommitAt(s.Reign.Start())
+	committed := s.CommitAt(s.Tenure.Start())
 	for _, l := range s.Whole().All.Of(model.Proposed) {
-		if l.Term > 0 && (l.Index <= committed && l.At < s.Reign.Start() || l.Term == s.Reign.Term) {
+		if l.Term > 0 && (l.Index <= committed && l.At < s.Tenure.Start() || l.Term == s.Tenure.Term) {
 			terms[l.Index] = l
 		}
 	}
 
 	// The entry of a deposed leader may have been replaced by one without a line, such as the next leader's empty one.
 	for index, l := range terms {
-		if next := terms[index+1]; l.Term != s.Reign.Term && (next == nil || next.Term != l.Term) && index != committed {
+		if next := terms[index+1]; l.Term != s.Tenure.Term && (next == nil || next.Term != l.Term) && index != committed {
 			defer delete(terms, index)
 		}
 	}
@@ -179,8 +179,8 @@ var SentBeyondLog = &Rule{
 }
 
 func findSendsBeyondLog(k *link) *Finding {
-	entries := k.Reign.Lines.Of(model.Proposed)
-	if len(entries) == 0 || len(k.Reign.Lines.After(entries[0]).Of(model.ConfigChanged)) > 0 { // those entries have no line
+	entries := k.Tenure.Lines.Of(model.Proposed)
+	if len(entries) == 0 || len(k.Tenure.Lines.After(entries[0]).Of(model.ConfigChanged)) > 0 { // those entries have no line
 		return nil
 	}
 
@@ -192,7 +192,7 @@ func findSendsBeyondLog(k *link) *Finding {
 
 	// In a program whose two numbers differ by convention, such appends commit.
 	committed := k.CommitAt(k.End)
-	isUsual := k.Reign.Lines.Any(func(l *recent.Line) bool { return l.HasEntries() && l.End() <= committed && isBeyond(l) })
+	isUsual := k.Tenure.Lines.Any(func(l *recent.Line) bool { return l.HasEntries() && l.End() <= committed && isBeyond(l) })
 	if !k.explains(wrong, rejected) || isUsual {
 		return nil
 	}
@@ -268,14 +268,14 @@ func findWrongLeaderCommit(k *link) *Finding {
 		return nil
 	}
 
-	commit, _ := recent.Committed(k.Reign.Lines.Until(appends[0].At - k.Grace/2).Of(model.Committed))
+	commit, _ := recent.Committed(k.Tenure.Lines.Until(appends[0].At - k.Grace/2).Of(model.Committed))
 	isLow := func(l *recent.Line) bool { return l.Commit != recent.Unknown && l.Commit < min(commit, l.End()) }
 	if len(appends.Where(isLow)) < repeated {
 		return nil
 	}
 
 	last := appends.Last()
-	want, by := recent.Committed(k.Reign.Lines.Before(last).Of(model.Committed))
+	want, by := recent.Committed(k.Tenure.Lines.Before(last).Of(model.Committed))
 	values := say.Values{"got.index": field(last, model.HasCommit), "want.index": indexAt(by, want)}
 	return blame(last, len(k.appends.Where(isLow)), values, mark(by, ""), expect(last, "commit should be {}", indexAt(by, want)))
 }
@@ -298,7 +298,7 @@ var NoHeartbeat = &Rule{
 }
 
 func findMissingHeartbeats(s *Symptom) *Finding {
-	find := func(r *recent.Reign, n model.NodeID, until *recent.Line) *Finding {
+	find := func(r *recent.Tenure, n model.NodeID, until *recent.Line) *Finding {
 		lines := r.Lines.Until(until.At)
 		if len(lines) == 0 || len(lines.With(n).Sent(recent.FromLeader...))+len(lines.Of(model.SendFailed)) > 0 {
 			return nil
@@ -316,10 +316,10 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 	}
 
 	if f := s.findInTakeovers(2, func(t takeover) *Finding {
-		if t.ask.Node == t.reign.Leader || t.ask.At-t.reign.Start() < max(s.Beat, handling) {
+		if t.ask.Node == t.tenure.Leader || t.ask.At-t.tenure.Start() < max(s.Beat, handling) {
 			return nil
 		}
-		return find(t.reign, t.ask.Node, t.ask)
+		return find(t.tenure, t.ask.Node, t.ask)
 	}); f != nil {
 		return f.in(SendPart, TimerPart)
 	}
@@ -329,11 +329,11 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 			return f
 		}
 
-		until := k.own.Until(k.Reign.Lines.Last().At).Last()
-		if until == nil || until.At-max(k.Reign.Start(), k.Run(k.follower)[0].At) < k.Grace {
+		until := k.own.Until(k.Tenure.Lines.Last().At).Last()
+		if until == nil || until.At-max(k.Tenure.Start(), k.Run(k.follower)[0].At) < k.Grace {
 			return nil
 		}
-		return find(k.Reign, k.follower, until)
+		return find(k.Tenure, k.follower, until)
 	})(s)
 }
 
@@ -353,7 +353,7 @@ func findStoppedSends(k *link) *Finding {
 	}
 
 	// A leader may wait for the response to one call before it makes the next.
-	later := k.Reign.Lines.After(last)
+	later := k.Tenure.Lines.After(last)
 	writes := later.Of(model.Proposing, model.Proposed)
 	isAwaited := len(k.leader.After(last).Received()) == 0
 	if isAwaited || len(writes) < repeated || writes.Last().At-last.At < k.Grace || len(k.leader.After(last).Of(model.SendFailed)) > 0 {
@@ -387,14 +387,14 @@ func findLateHeartbeats(s *Symptom) *Finding {
 	// A correct leader may be paused once or twice.
 	return s.findInTakeovers(repeated, func(t takeover) *Finding {
 		last := t.sent.Last()
-		mayHaveSteppedDown := len(t.reign.Lines.Sent(model.MsgApp).With(t.reign.Leader)) > 0 // for its own append
+		mayHaveSteppedDown := len(t.tenure.Lines.Sent(model.MsgApp).With(t.tenure.Leader)) > 0 // for its own append
 		if last == nil || len(t.heard) == 0 || mayHaveSteppedDown {
 			return nil
 		}
 		if isLost := len(t.sent.Since(t.heard.Last().At+handling)) > 0; isLost || t.ask.At-last.At < max(2*t.usualGap(), handling) {
 			return nil
 		}
-		if len(t.reign.Lines.After(last).With(t.ask.Node).Of(model.SendFailed)) > 0 {
+		if len(t.tenure.Lines.After(last).With(t.ask.Node).Of(model.SendFailed)) > 0 {
 			return nil
 		}
 
@@ -430,7 +430,7 @@ func findWithheld(s *Symptom) *Finding {
 }
 
 // findWithheldAcrossTerms finds a follower that acknowledges one index to leader after leader, none of which sends it the next entry,
-// although that has committed. Each of their reigns may be too short to show it.
+// although that has committed. Each of their tenures may be too short to show it.
 func (s *Symptom) findWithheldAcrossTerms(n model.NodeID) *Finding {
 	const least = 10
 
@@ -456,14 +456,14 @@ func (s *Symptom) findWithheldAcrossTerms(n model.NodeID) *Finding {
 
 func findWithheldEntries(k *link) *Finding {
 	want, entry := k.newest()
-	held, _ := recent.Heard(k.Reign.Lines, k.follower)
+	held, _ := recent.Heard(k.Tenure.Lines, k.follower)
 	carried := k.leader.Sent(model.MsgApp).Where((*recent.Line).HasEntries).Highest((*recent.Line).End)
 	if f := findShortAppends(k); f != nil {
 		return f
 	}
 
 	// Without a line for the entry, the writes themselves show that the leader should have one.
-	writes := k.Reign.Lines.Since(k.since).Until(k.Due()).Of(model.Proposing)
+	writes := k.Tenure.Lines.Since(k.since).Until(k.Due()).Of(model.Proposing)
 	isEntryUnseen := k.IsDown && len(writes) >= 2 && !k.Facts.Has(stage.NewEntries) && want <= k.CommitAt(k.End)
 	if isEntryUnseen {
 		want, entry = k.CommitAt(k.End)+1, writes[0]
@@ -484,7 +484,7 @@ func findWithheldEntries(k *link) *Finding {
 	values := say.Values{"want.index": indexAt(entry, want), "peer": k.peer(), "count": say.Count(len(responses))}
 	f := blame(requests.Last(), len(requests), values, mark(entry, ""),
 		expect(requests.Last(), "should carry entry {}", values["want.index"])).
-		given(k.ProveAbsence(k.Reign.Leader, timeline.SendLine(model.MsgApp), len(responses), entry, requests.Last()))
+		given(k.ProveAbsence(k.Tenure.Leader, timeline.SendLine(model.MsgApp), len(responses), entry, requests.Last()))
 	if f == nil {
 		return nil
 	}
@@ -499,7 +499,7 @@ func findWithheldEntries(k *link) *Finding {
 
 // findShortAppends finds appends that always end one entry before the leader's last, so that each entry leaves with the next write.
 func findShortAppends(k *link) *Finding {
-	entries := k.Reign.Lines.Of(model.Proposed).Newest(repeated + 2)
+	entries := k.Tenure.Lines.Of(model.Proposed).Newest(repeated + 2)
 	var last, lastEntry *recent.Line
 	for i := 1; i < len(entries); i++ {
 		sent := k.leader.After(entries[i-1]).Until(entries[i].At - handling).Sent(model.MsgApp)
@@ -535,7 +535,7 @@ var CommitWithheld = &Rule{
 }
 
 func findWithheldCommit(k *link) *Finding {
-	commit, by := recent.Committed(k.Reign.Lines.Until(k.End - k.Grace/2))
+	commit, by := recent.Committed(k.Tenure.Lines.Until(k.End - k.Grace/2))
 	held, _ := recent.Held(k.own)
 	own, _ := recent.Committed(k.Run(k.follower))
 	if by == nil || own == recent.Unknown || own >= min(commit, held) {

@@ -42,7 +42,7 @@ type Symptom struct {
 	Until     time.Duration  // when it ended; 0 if it lasts
 	IsDown    bool           // writes fail, and not only some members
 	IsOfTest  bool           // a test has failed with it, so a single deviation may explain it
-	Reign     *recent.Reign  // of the last leader, or nil
+	Tenure    *recent.Tenure // of the last leader, or nil
 	Followers []model.NodeID // the voters that it may be about, without that leader
 
 	LogEndKind model.Kind // of the lines that show where a log ends, if the facts have stage.LogEnds
@@ -186,11 +186,11 @@ func (s *Symptom) IsOver() bool { return s.Until > 0 }
 
 // HasLeader reports whether the last leader still leads at the end of the logs.
 func (s *Symptom) HasLeader() bool {
-	return s.Reign != nil && s.Runs(s.Reign.Leader) && s.Reign.Lines.Last() == s.Of(s.Reign.Leader).Last()
+	return s.Tenure != nil && s.Runs(s.Tenure.Leader) && s.Tenure.Lines.Last() == s.Of(s.Tenure.Leader).Last()
 }
 
-// isLasting reports whether a reign began before the symptom, or is long enough to show it by itself.
-func (s *Symptom) isLasting(r *recent.Reign) bool {
+// isLasting reports whether a tenure began before the symptom, or is long enough to show it by itself.
+func (s *Symptom) isLasting(r *recent.Tenure) bool {
 	return r.Start() <= s.Since || r.Lines.Span() >= 2*s.Grace
 }
 
@@ -199,16 +199,16 @@ type link struct {
 	*Symptom
 	follower model.NodeID
 
-	since    time.Duration // the start of the symptom, of the reign or of the follower's run, whichever is last
-	leader   recent.Lines  // about the follower, in the whole reign
-	own      recent.Lines  // of the follower, in its run and the reign
+	since    time.Duration // the start of the symptom, of the tenure or of the follower's run, whichever is last
+	leader   recent.Lines  // about the follower, in the whole tenure
+	own      recent.Lines  // of the follower, in its run and the tenure
 	appends  recent.Lines  // that the leader sends it from since on
 	received recent.Lines  // the appends that it receives from since on
 }
 
 // forEachLink returns a test of the link to each follower that the symptom may be about, under each of its last leaders.
 func forEachLink(find func(*link) *Finding) func(*Symptom) *Finding {
-	return forEachReign(func(s *Symptom) *Finding {
+	return forEachTenure(func(s *Symptom) *Finding {
 		return findAmong(s.Followers, func(n model.NodeID) *Finding {
 			if k := s.findLink(n); k != nil {
 				return find(k)
@@ -218,21 +218,21 @@ func forEachLink(find func(*link) *Finding) func(*Symptom) *Finding {
 	})
 }
 
-// forEachReign returns a test of the last reigns during the symptom, the newest first. Where leaders keep changing, the last may be too
-// short to show anything. The test gets the symptom with that reign.
-func forEachReign(find func(*Symptom) *Finding) func(*Symptom) *Finding {
+// forEachTenure returns a test of the last tenures during the symptom, the newest first. Where leaders keep changing, the last may be too
+// short to show anything. The test gets the symptom with that tenure.
+func forEachTenure(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 	const most = 6
 
 	return func(s *Symptom) *Finding {
-		for k := len(s.Reigns) - 1; k >= max(0, len(s.Reigns)-most); k-- {
+		for k := len(s.Tenures) - 1; k >= max(0, len(s.Tenures)-most); k-- {
 			during := *s
-			during.Reign = &s.Reigns[k]
+			during.Tenure = &s.Tenures[k]
 			if f := find(&during); f != nil {
 				return f
 			}
 
 			// An earlier leader is of no interest once one has lasted.
-			if s.isLasting(during.Reign) {
+			if s.isLasting(during.Tenure) {
 				break
 			}
 		}
@@ -242,22 +242,22 @@ func forEachReign(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 
 // findLink returns nil if no line shows that the follower runs, or no leader is known.
 func (s *Symptom) findLink(n model.NodeID) *link {
-	reign := s.Reign
-	if reign == nil || n == reign.Leader || len(s.Run(n)) == 0 {
+	tenure := s.Tenure
+	if tenure == nil || n == tenure.Leader || len(s.Run(n)) == 0 {
 		return nil
 	}
-	if isHeard := len(reign.Lines.Since(s.Due()).With(n).Received()) > 0; !s.Runs(n) && !isHeard { // its log may have been cut
+	if isHeard := len(tenure.Lines.Since(s.Due()).With(n).Received()) > 0; !s.Runs(n) && !isHeard { // its log may have been cut
 		return nil
 	}
 
 	// The append that creates an entry may be logged just before the line with which its wait begins.
 	const lead = 50 * time.Millisecond
 
-	k := &link{Symptom: s, follower: n, since: max(s.Since-lead, reign.Start(), s.Run(n)[0].At), leader: reign.Lines.With(n)}
-	k.own = s.Run(n).Since(reign.Start())
+	k := &link{Symptom: s, follower: n, since: max(s.Since-lead, tenure.Start(), s.Run(n)[0].At), leader: tenure.Lines.With(n)}
+	k.own = s.Run(n).Since(tenure.Start())
 	k.appends = k.leader.Since(k.since).Sent(model.MsgApp)
-	k.received = k.own.Since(k.since).Received(model.MsgApp).With(reign.Leader).Where(func(l *recent.Line) bool {
-		return l.Term == recent.Unknown || l.Term == reign.Term || reign.Term == 0
+	k.received = k.own.Since(k.since).Received(model.MsgApp).With(tenure.Leader).Where(func(l *recent.Line) bool {
+		return l.Term == recent.Unknown || l.Term == tenure.Term || tenure.Term == 0
 	})
 	return k
 }
@@ -268,7 +268,7 @@ func (k *link) peer() say.Value { return say.Node(k, k.follower) }
 // newest returns the highest index that the leader has long had, and the line that shows it.
 func (s *Symptom) newest() (index int64, by *recent.Line) {
 	index = recent.Unknown
-	for _, l := range s.Reign.Lines.Until(s.Reign.Lines.Last().At - s.Grace/2) {
+	for _, l := range s.Tenure.Lines.Until(s.Tenure.Lines.Last().At - s.Grace/2) {
 		switch {
 		case l.Kind == model.Proposed && l.Index > index:
 			index, by = l.Index, l

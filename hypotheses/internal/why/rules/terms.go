@@ -54,7 +54,7 @@ func findTermKeptByVoter(s *Symptom, n model.NodeID) *Finding {
 	terms := map[int64]bool{}
 	for _, b := range listBallots(run.After(campaigns[0])) {
 		// A refusal explains nothing if a leader was elected in spite of it.
-		isOvercome := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool {
+		isOvercome := slices.ContainsFunc(s.Tenures, func(r recent.Tenure) bool {
 			return r.Term >= b.request.Term && r.Start() < run.Last().At
 		})
 		if isOvercome || b.reply == nil || !b.reply.Fails() || b.reply.Term <= 0 {
@@ -151,7 +151,7 @@ var NeedlessStepDown = &Rule{
 func findNeedlessStepDowns(s *Symptom) *Finding {
 	var found *Finding
 	count := 0
-	for _, r := range s.Reigns {
+	for _, r := range s.Tenures {
 		lines := s.Of(r.Leader)
 		quit := lines.After(r.Lines[0]).Of(model.RoleChanged, model.Booted).Find(func(l *recent.Line) bool {
 			return l.Role != model.Leader

@@ -107,7 +107,7 @@ func (s *Symptom) leadsAtEnd(n model.NodeID) bool {
 	if role := s.Run(n).Of(model.RoleChanged).Last(); role != nil {
 		return role.Role == model.Leader
 	}
-	return s.HasLeader() && n == s.Reign.Leader
+	return s.HasLeader() && n == s.Tenure.Leader
 }
 
 // resetsTimer reports whether a correct node restarts its election timer at a line.
@@ -151,16 +151,16 @@ func (s *Symptom) findLongestTimeout() time.Duration {
 
 // A takeover is the first campaign against a leader that still runs.
 type takeover struct {
-	reign *recent.Reign
-	ask   *recent.Line
-	heard recent.Lines // what the challenger had received from the leader
-	sent  recent.Lines // what the leader had sent it
+	tenure *recent.Tenure
+	ask    *recent.Line
+	heard  recent.Lines // what the challenger had received from the leader
+	sent   recent.Lines // what the leader had sent it
 }
 
 // listTakeovers returns those during the symptom, or shortly before it.
 func (s *Symptom) listTakeovers() (list []takeover) {
-	for k := range s.Reigns {
-		r := &s.Reigns[k]
+	for k := range s.Tenures {
+		r := &s.Tenures[k]
 		ask := s.All.Since(r.Start()).Sent(model.MsgVote).Find(func(l *recent.Line) bool { return l.Term > r.Term })
 		if ask == nil || ask.At < s.Since-2*s.Grace {
 			continue
@@ -172,7 +172,7 @@ func (s *Symptom) listTakeovers() (list []takeover) {
 			continue
 		}
 
-		list = append(list, takeover{reign: r, ask: ask,
+		list = append(list, takeover{tenure: r, ask: ask,
 			heard: s.Of(ask.Node).Since(r.Start()).Before(ask).Received(recent.FromLeader...).With(r.Leader),
 			sent:  r.Lines.Until(ask.At).Sent(recent.FromLeader...).With(ask.Node)})
 	}
@@ -303,12 +303,12 @@ func (t takeover) blameCampaignAfter(namer model.Namer, heard *recent.Line) *Fin
 	return blame(t.ask, 1, values, expect(heard, "this should reset the timer"), mark(t.ask, ""))
 }
 
-// FindUnprovoked returns the last campaign that no timing can excuse, from shortly before some time on, and the reign that it ends.
+// FindUnprovoked returns the last campaign that no timing can excuse, from shortly before some time on, and the tenure that it ends.
 // Both may be nil.
-func FindUnprovoked(log *recent.Log, since time.Duration) (*recent.Line, *recent.Reign) {
+func FindUnprovoked(log *recent.Log, since time.Duration) (*recent.Line, *recent.Tenure) {
 	s := &Symptom{Log: log, Since: since}
 	if f, t := s.findUnprovoked(); f != nil && s.Resolution < time.Second {
-		return t.ask, t.reign
+		return t.ask, t.tenure
 	}
 	return nil, nil
 }
@@ -317,7 +317,7 @@ func (s *Symptom) findUnprovoked() (*Finding, takeover) {
 	for _, t := range slices.Backward(s.listTakeovers()) {
 		// A transfer of leadership skips the timer and the pre-vote.
 		own := s.Run(t.ask.Node).Before(t.ask)
-		if len(own.Since(t.reign.Start()).Received(model.MsgTimeoutNow)) > 0 {
+		if len(own.Since(t.tenure.Start()).Received(model.MsgTimeoutNow)) > 0 {
 			continue
 		}
 		if f := cmp.Or(t.findStalePreVote(s, own), t.findIgnoredHeartbeat(s)); f != nil {
@@ -340,7 +340,7 @@ func (t takeover) findStalePreVote(namer model.Namer, own recent.Lines) *Finding
 		return nil
 	}
 
-	follows := own.After(preVote).Sent(model.MsgVoteResp, model.MsgAppResp).With(t.reign.Leader).Find((*recent.Line).Succeeds)
+	follows := own.After(preVote).Sent(model.MsgVoteResp, model.MsgAppResp).With(t.tenure.Leader).Find((*recent.Line).Succeeds)
 	if follows == nil {
 		return nil
 	}
@@ -351,7 +351,7 @@ func (t takeover) findStalePreVote(namer model.Namer, own recent.Lines) *Finding
 		return nil
 	}
 
-	values := say.Values{"term": termOf(t.ask), "sender": say.Node(namer, t.reign.Leader)}
+	values := say.Values{"term": termOf(t.ask), "sender": say.Node(namer, t.tenure.Leader)}
 	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"),
 		expect(t.ask, "no new pre-vote")).
 		saying("{Node} campaigned in term {term} on a pre-vote that it had begun before it followed {sender}").
@@ -410,17 +410,17 @@ var LeaderCampaigns = &Rule{
 
 func findCampaigningLeaders(s *Symptom) *Finding {
 	return s.findInTakeovers(2, func(t takeover) *Finding {
-		if t.ask.Node != t.reign.Leader {
+		if t.ask.Node != t.tenure.Leader {
 			return nil
 		}
 
 		// A leader that hears no majority may step down by design, and then campaigns after a timeout.
 		lines := s.Of(t.ask.Node).Before(t.ask).Since(t.ask.At - max(2*s.Beat, handling))
 		led, heard := lines.Sent(recent.FromLeader...).Last(), lines.Received(model.MsgAppResp, model.MsgHeartbeatResp).Last()
-		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.reign.Term {
+		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.tenure.Term {
 			return nil
 		}
-		return blame(t.ask, 0, say.Values{"term": termAt(led, t.reign.Term)}, mark(led, "it leads"), mark(t.ask, "")).in(TimerPart, StepDownPart)
+		return blame(t.ask, 0, say.Values{"term": termAt(led, t.tenure.Term)}, mark(led, "it leads"), mark(t.ask, "")).in(TimerPart, StepDownPart)
 	})
 }
 

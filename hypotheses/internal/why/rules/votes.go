@@ -145,7 +145,7 @@ func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
 		return l.Type == model.MsgApp && l.Entries != 0 || l.Kind == model.Proposed
 	})
 	if len(offered) == 0 {
-		return len(s.Reigns) == 0 && run[0].Kind == model.Booted && run[0].Index <= max(q.Index, 0)
+		return len(s.Tenures) == 0 && run[0].Kind == model.Booted && run[0].Index <= max(q.Index, 0)
 	}
 	last := max(offered.Highest((*recent.Line).End), offered.Of(model.Proposed).Highest(recent.IndexOf))
 	return last != recent.Unknown && q.Index >= last && q.LogTerm >= offered.Highest(recent.TermOf)

@@ -187,12 +187,12 @@ func (s *Symptom) findEndOfCall(w wait, between recent.Lines) *recent.Line {
 	}).Last()
 }
 
-// listWaitsToLead returns the time from a node's deciding vote to its reign, for each of its reigns.
+// listWaitsToLead returns the time from a node's deciding vote to its tenure, for each of its tenures.
 func (s *Symptom) listWaitsToLead(n model.NodeID) (waits []wait) {
 	for _, c := range listCampaigns(s.Of(n)) {
-		k := slices.IndexFunc(s.Reigns, func(r recent.Reign) bool { return r.Leader == n && r.Term == c.ask.Term })
+		k := slices.IndexFunc(s.Tenures, func(r recent.Tenure) bool { return r.Leader == n && r.Term == c.ask.Term })
 		if needed := s.Majority() - 1; k >= 0 && needed > 0 && len(c.grants) >= needed {
-			waits = append(waits, wait{c.grants[needed-1], s.Reigns[k].Lines[0], "had a majority of the votes", "became the leader",
+			waits = append(waits, wait{c.grants[needed-1], s.Tenures[k].Lines[0], "had a majority of the votes", "became the leader",
 				[]Part{CampaignPart}})
 		}
 	}
@@ -201,9 +201,9 @@ func (s *Symptom) listWaitsToLead(n model.NodeID) (waits []wait) {
 
 // listWaitsToCommit returns the time from a majority's accepts of a leader's own entry to its commit, for the first entries of the symptom.
 func (s *Symptom) listWaitsToCommit(n model.NodeID) (waits []wait) {
-	const most = 8 // each takes a pass over the reign
+	const most = 8 // each takes a pass over the tenure
 
-	for _, r := range s.Reigns {
+	for _, r := range s.Tenures {
 		if r.Leader != n || s.Majority() == 1 {
 			continue
 		}
@@ -227,11 +227,11 @@ func (s *Symptom) listWaitsToCommit(n model.NodeID) (waits []wait) {
 
 // listWaitsToSend returns the time from each request of the last leader to its next one, if that is for another peer.
 func (s *Symptom) listWaitsToSend(n model.NodeID) (waits []wait) {
-	if s.Reign == nil || s.Reign.Leader != n {
+	if s.Tenure == nil || s.Tenure.Leader != n {
 		return nil
 	}
 
-	lines := s.Reign.Lines.Since(s.Since - handling)
+	lines := s.Tenure.Lines.Since(s.Since - handling)
 	sends := lines.Sent(recent.FromLeader...)
 	for k := 1; k < len(sends); k++ {
 		call, next := sends[k-1], sends[k]

@@ -13,7 +13,7 @@ import (
 //	proposed         index=7
 //	committed        commit=7                           and so on
 func (s *Symptom) findWaitToAnswer(n model.NodeID) *Finding {
-	if s.Reign == nil || s.Reign.Leader != n || s.Steps&Told == 0 {
+	if s.Tenure == nil || s.Tenure.Leader != n || s.Steps&Told == 0 {
 		return nil
 	}
 

@@ -91,7 +91,7 @@ func beforeAnyLeader(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 			run := s.Run(n)
 			return len(run) == 0 || run[0].Kind != model.Booted || len(run.Of(model.Stopped, model.Panicked)) > 0
 		}
-		if len(s.Reigns) > 0 || len(s.Voters) == 0 || slices.ContainsFunc(s.Voters, isUncovered) {
+		if len(s.Tenures) > 0 || len(s.Voters) == 0 || slices.ContainsFunc(s.Voters, isUncovered) {
 			return nil
 		}
 		return find(s)

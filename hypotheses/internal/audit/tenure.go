@@ -32,9 +32,9 @@ var indexReused = &invariant{
 	Says:      "{leader} gave two writes the index {index} in term {term}",
 }
 
-// A reign is what the audit notes about a tenure. It covers the lines that can accuse the leader: from its first message or write, until
-// it hears of another leader or a later term, after which it may step down at any time.
-type reign struct {
+// A tenure adds what the audit notes to one of the timeline. That covers the lines that can accuse the leader: from its first message or
+// write, until it hears of another leader or a later term, after which it may step down at any time.
+type tenure struct {
 	*timeline.Tenure
 	term     int64     // Term, as the audit compares it
 	begin    int       // the position of the first of those lines
@@ -51,7 +51,7 @@ type reign struct {
 	successes             []int32    // the positions of those results
 	overlaps              []sighting // see noteOverlap
 
-	lateAnswer      sighting // the same after the reign
+	lateAnswer      sighting // the same after the tenure
 	lateProposal    timeline.Proof
 	replaced        entry // the lowest index of its writes that it has applied with a later term
 	appliedAtAnswer entry // the last that it had applied by lateAnswer
@@ -62,26 +62,26 @@ type reign struct {
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check
 
-	isOutOfOrder bool // its leader has forgotten a later term, so the reigns of higher terms may precede it
+	isOutOfOrder bool // its leader has forgotten a later term, so the tenures of higher terms may precede it
 	overwrites   bool // see checkOverwrite
 	earlyAnswers int  // writes in a row whose success, accept and commit are logged in that order
 }
 
-// openReign begins the reign of the tenure that holds a line, unless the node has seen a later term or has led this one before.
-func (n *node) openReign(l *line) {
+// openTenure begins to audit the tenure that holds a line, unless the node has seen a later term or has led this one before.
+func (n *node) openTenure(l *line) {
 	term := l.term()
-	hasLed := n.lastReign != nil && term <= n.lastReign.term
+	hasLed := n.lastTenure != nil && term <= n.lastTenure.term
 	isUnset := term < n.firstTerm && n.topTerm > 0 // a cluster may also be bootstrapped with a leader in term 0
 	if hasLed || isUnset || term < n.term.value {
 		return
 	}
 
-	tenure := n.lane.TenureAt(l.at.I)
-	if tenure == nil || int64(tenure.Term) != term {
+	ten := n.lane.TenureAt(l.at.I)
+	if ten == nil || int64(ten.Term) != term {
 		return
 	}
 
-	g := &reign{Tenure: tenure, term: term, begin: l.at.I, base: unbounded}
+	g := &tenure{Tenure: ten, term: term, begin: l.at.I, base: unbounded}
 	g.isOutOfOrder = term < n.topTerm && !n.hasLateLines
 	n.hasReusedTerms = n.hasReusedTerms || g.isOutOfOrder
 	if c := n.campaign; c != nil && c.ballot.term == term {
@@ -91,10 +91,10 @@ func (n *node) openReign(l *line) {
 		k.offered, k.accepted, k.unanswered, k.lastOffer = unknown, unknown, 0, timeline.Proof{}
 	}
 
-	n.reign, n.lastReign, n.laterWrites = g, g, 0
+	n.tenure, n.lastTenure, n.laterWrites = g, g, 0
 	n.mostLast, n.mostLogTerm, n.tail = unbounded, term, tail{}
 	if !n.lane.Adrift {
-		n.reigns = append(n.reigns, g)
+		n.tenures = append(n.tenures, g)
 	}
 }
 
@@ -103,7 +103,7 @@ func (n *node) lead(l *line, k *link) {
 	accuses := n.accuses(l.at)
 	if accuses {
 		n.noteHeardTerm(l)
-		n.openReign(l)
+		n.openTenure(l)
 		n.usedTerm.raise(l.term(), l.at)
 	}
 
@@ -119,7 +119,7 @@ func (n *node) lead(l *line, k *link) {
 		}
 	}
 
-	g := n.reign
+	g := n.tenure
 	if g == nil || g.term != l.term() || !accuses {
 		return
 	}
@@ -133,8 +133,8 @@ func (n *node) lead(l *line, k *link) {
 	n.commitAsLeader(l, l.commit())
 }
 
-func (n *node) noteAppend(l *line, g *reign) {
-	// A heartbeat that is full of zeros does not show the commit index with which the reign began.
+func (n *node) noteAppend(l *line, g *tenure) {
+	// A heartbeat that is full of zeros does not show the commit index with which the tenure began.
 	isBlank := max(l.index(), l.entries(), l.commit()) <= 0 && g.campaign != nil && g.campaign.index > 0
 	if !g.firstAppend.at.OK() && !isBlank {
 		g.firstAppend = sighting{n.mostEnd(l), l.at}
@@ -158,7 +158,7 @@ func (n *node) noteAppend(l *line, g *reign) {
 }
 
 // checkOverwrite reads an append which may confirm that the leader's first write has an index within the log that it was elected with.
-func (n *node) checkOverwrite(l *line, g *reign) {
+func (n *node) checkOverwrite(l *line, g *tenure) {
 	write, c := g.firstWrite, g.campaign
 	isWithinLog := write.at.OK() && write.value < c.index // a request may state a length
 	if !isWithinLog || l.index() != write.value || l.logTerm() != g.term {
@@ -187,7 +187,7 @@ func (n *node) countAccept(l *line, k *link) {
 // noteMatch reads a leader's match index for a peer.
 func (n *node) noteMatch(l *line, k *link) {
 	match := int64(l.Match)
-	if n.reign != nil && k.peer != n.id && match > k.match.value {
+	if n.tenure != nil && k.peer != n.id && match > k.match.value {
 		n.receiptOrder.note(match <= k.accepted)
 	}
 	k.match = sighting{match, l.at}
@@ -202,18 +202,18 @@ func (n *node) propose(l *line) {
 		put(&n.writes, index, true)
 	}
 
-	switch tenure := n.lane.TenureAt(l.at.I); {
-	case n.reign != nil:
-	case tenure == nil || int64(tenure.Term) != l.term():
+	switch ten := n.lane.TenureAt(l.at.I); {
+	case n.tenure != nil:
+	case ten == nil || int64(ten.Term) != l.term():
 		n.noteStrayWrite(l)
 	case n.isOwn(index): // it may have no follower to send to
-		n.openReign(l)
+		n.openTenure(l)
 	}
 
 	// A follower may log a write that it forwards, with the leader's index.
-	g := n.reign
-	isOfReign := g != nil && (l.term() == g.term || l.term() == unknown)
-	if !isOfReign || !n.isOwn(index) {
+	g := n.tenure
+	isOfTenure := g != nil && (l.term() == g.term || l.term() == unknown)
+	if !isOfTenure || !n.isOwn(index) {
 		return
 	}
 
@@ -234,7 +234,7 @@ func (n *node) propose(l *line) {
 }
 
 func (n *node) checkReuse(l *line, first timeline.Proof) {
-	if g := n.reign; g.sent.at.OK() && g.sent.value >= l.index() {
+	if g := n.tenure; g.sent.at.OK() && g.sent.value >= l.index() {
 		values := say.Values{"index": l.field(model.HasIndex), "term": say.Term(g.sent.at, g.term), "sent": g.sent.asIndex()}
 		n.blame(indexReused, l.at, g.term, values,
 			mark(first, "the first write"), mark(g.sent.at, "entries up to {sent} are sent"), mark(l.at, "index should be above {sent}"))
@@ -248,12 +248,12 @@ var indexSentEarly = &invariant{
 	Step: "Check that a write gets the index after the last entry, no-ops included, and that an append has only entries of the log",
 }
 
-// An earlySend is the first write of a reign whose index had been sent before it was proposed.
+// An earlySend is the first write of a tenure whose index had been sent before it was proposed.
 type earlySend struct{ proposal, sent sighting }
 
 // checkEarlySend blames a leader for a write that took the index of an entry without a line, such as its no-op. A proposal that is logged
 // late looks the same, so that takes two commands with its index and its term.
-func (r *run) checkEarlySend(g *reign) {
+func (r *run) checkEarlySend(g *tenure) {
 	write, sent := g.earlySend.proposal, g.earlySend.sent
 	if write.at.OK() && r.hasDiverged(g.Leader, entry{g.term, write.value, write.at}) {
 		r.report(Breach{invariant: indexReused, Advice: indexSentEarly, Nodes: []model.NodeID{g.Leader}, At: write.at,
@@ -275,7 +275,7 @@ func (r *run) hasDiverged(node model.NodeID, write entry) bool {
 }
 
 // firstOwn returns an index from which on the leader's entries are of its own term, which may be unbounded.
-func (g *reign) firstOwn() sighting {
+func (g *tenure) firstOwn() sighting {
 	if g.firstWrite.at.OK() {
 		return g.firstWrite
 	}
@@ -291,14 +291,14 @@ func (g *reign) firstOwn() sighting {
 // leads reports whether a line is within a tenure, although it may not accuse the leader.
 func (l *line) leads() bool { return l.at.Lane.TenureAt(l.at.I) != nil }
 
-func (r *run) sortReigns() {
-	slices.SortStableFunc(r.reigns, func(a, b *reign) int { return cmp.Compare(a.term, b.term) })
+func (r *run) sortTenures() {
+	slices.SortStableFunc(r.tenures, func(a, b *tenure) int { return cmp.Compare(a.term, b.term) })
 }
 
-// findReign returns the reign of a tenure, if its leader has sent a message that counts.
-func (r *run) findReign(ten *timeline.Tenure) *reign {
-	first := sort.Search(len(r.reigns), func(k int) bool { return r.reigns[k].term >= int64(ten.Term) })
-	for _, g := range r.reigns[first:min(first+mostRivals, len(r.reigns))] {
+// findAudited returns what the audit has noted about a tenure, if its leader has sent a message that counts.
+func (r *run) findAudited(ten *timeline.Tenure) *tenure {
+	first := sort.Search(len(r.tenures), func(k int) bool { return r.tenures[k].term >= int64(ten.Term) })
+	for _, g := range r.tenures[first:min(first+mostRivals, len(r.tenures))] {
 		if g.Tenure == ten && g.firstSend.OK() {
 			return g
 		}
