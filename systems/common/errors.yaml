@@ -187,7 +187,7 @@ classes:
     in_transport: undecodable
   - name: corrupted
     label: corrupt data
-    words: [checksum*, crc mismatch, bad crc, crc error, crc32*, corrupt*, torn write, illegal tag, "proto:", unmarshal*,
+    words: [checksum*, crc mismatch, bad crc, crc error, crc32*, corrupt*, torn write,
       invalid database, invalid page type, invalid freelist page, already freed, failed to get all reachable pages,
       but self identifies as, has unexpected type/flags, above high water mark, invalid meta pages, invalid page allocation,
       cannot free page 0 or 1, does not match with snapshot, recovering backend from snapshot, snapshot file doesn't exist,
@@ -203,6 +203,12 @@ classes:
     cause: log-corrupt
     says: Its stored data is corrupt or inconsistent.
     step: {says: "Back up the data directory of {node} before you change anything. Each start may modify it."}
+  # The bytes may be a message or a setting. Only a rule that knows them to be stored data calls them corrupt.
+  - name: undecodable
+    trouble: unclear
+    words: [illegal tag, "proto:", unmarshal*]
+    in_transport: undecodable
+    in_storage: log-corrupt
   - name: permission_denied
     label: permission denied
     words: [permission denied, access denied exception, access is denied, unauthorized, eacces]
