@@ -2,6 +2,7 @@ package lab_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -571,6 +572,14 @@ func TestWiring(t *testing.T) {
 	runScripts(t, []scriptCase{
 		{name: "no Tick", state: down, rule: "never-ticked", says: "Advance", play: neverLead(all, idle)},
 		{name: "no voters", state: down, rule: "no-voters", play: neverLead("", idle)},
+		{name: "no voters, and no line of the library", state: down, rule: "no-campaign", says: "all its voters", play: func(s *script) {
+			neverLead("", idle)(s)
+			for n := 1; n <= 3; n++ {
+				lines := regexp.MustCompile(`(?m)^raft.*\n`).ReplaceAllString(s.logs[n].String(), "")
+				s.logs[n].Reset()
+				s.logs[n].WriteString(lines)
+			}
+		}},
 		{name: "no Advance", state: down, rule: "no-advance", play: neverLead(all, func(s *script, n, _ int) {
 			s.printOfLibrary(n, "cannot campaign at term 1 since there are still pending configuration changes to apply")
 		})},

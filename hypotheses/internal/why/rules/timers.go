@@ -86,10 +86,15 @@ func findIdleVoters(s *Symptom) *Finding {
 	}
 
 	found.Values = say.Values{"silence": silence}
-	if areCandidates {
+	switch {
+	case areCandidates:
 		found.Parts = []Part{TimerPart, CampaignPart}
 		found.Says = "{Node} campaigned without success, and started no further election for at least {silence}"
 		found.Step = "When the election timer of a candidate expires, raise the term and campaign again"
+	case s.IsOnLibrary && len(s.Tenures) == 0 && !s.All.Any(hasVoters): // a library does not campaign without voters either
+		found.Parts = []Part{MembershipPart, TimerPart}
+		found.OnLibrary = "Check that a new cluster starts with all its voters, which no line lists. " +
+			"If it does, check that its election timer runs: a library may need a call of {tick()} at a steady interval"
 	}
 	return found
 }
