@@ -83,7 +83,7 @@ async fn write_while_leader(raft: &Raft, bug: Option<Bug>) {
         let now = metrics.borrow().clone();
         if bug == Some(Bug::MetricsBorrowed) && now.last_log_index >= Some(BUG_INDEX) {
             let _borrow = metrics.borrow();
-            for seconds in 0_u64.. {
+            for seconds in 0..=u64::MAX {
                 tracing::info!("waiting for {seconds} s");
                 tokio::time::sleep(Duration::from_secs(1)).await;
             }

@@ -8,7 +8,7 @@ use openraft::storage::{LogFlushed, RaftLogStorage};
 use openraft::{Entry, LogId, LogState, RaftLogReader, Vote};
 use tokio::sync::Mutex;
 
-use crate::{Bug, Stored, Types, BUG_INDEX};
+use crate::{BUG_INDEX, Bug, Stored, Types};
 
 #[derive(Clone, Default)]
 pub struct Log {

@@ -11,7 +11,7 @@ use openraft::{
 };
 use tokio::sync::Mutex;
 
-use crate::{Bug, Stored, Types, BUG_INDEX};
+use crate::{BUG_INDEX, Bug, Stored, Types};
 
 type Meta = SnapshotMeta<u64, BasicNode>;
 type Data = Box<Cursor<Vec<u8>>>;

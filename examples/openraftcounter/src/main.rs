@@ -1,7 +1,7 @@
 use std::net::SocketAddr;
 use std::process::ExitCode;
 
-use openraftcounter::{serve, Bug, Machine, Result};
+use openraftcounter::{Bug, Machine, Result, serve};
 use tokio::net::TcpListener;
 use tracing::Instrument;
 use tracing_subscriber::{filter::Targets, prelude::*};

@@ -3,8 +3,8 @@
 use std::{error::Error, io};
 
 use openraft::error::{Infallible, InstallSnapshotError, RPCError, RaftError, RemoteError, Unreachable};
-use openraft::{network::RPCOption, raft::*, BasicNode, RaftNetwork, RaftNetworkFactory};
-use serde::{de::DeserializeOwned, Deserialize, Serialize};
+use openraft::{BasicNode, RaftNetwork, RaftNetworkFactory, network::RPCOption, raft::*};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tracing::Instrument;
@@ -69,6 +69,7 @@ pub struct Peer {
 }
 
 impl Peer {
+    #[expect(clippy::result_large_err, reason = "RaftNetwork prescribes the error")]
     async fn call<T: DeserializeOwned, E: DeserializeOwned + Serialize + Error>(
         &self, request: Request,
     ) -> Reply<T, E> {

@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use openraftcounter::{serve, Bug, Machine, COUNTER};
+use openraftcounter::{Bug, COUNTER, Machine, serve};
 use tokio::net::TcpListener;
 
 async fn reach(machines: &[Machine], count: u64) {

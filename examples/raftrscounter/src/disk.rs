@@ -1,6 +1,6 @@
 //! The thread that makes writes durable for the asynchronous Ready loop. A delay stands in for fsync.
 
-use std::sync::mpsc::{channel, Receiver, Sender};
+use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::{self, Scope};
 use std::time::Duration;
 

@@ -12,7 +12,7 @@ use std::thread::{self, Scope};
 use std::time::{Duration, Instant};
 
 use protobuf::Message as _;
-use raft::{prelude::*, storage::MemStorage, StateRole};
+use raft::{StateRole, prelude::*, storage::MemStorage};
 
 pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 

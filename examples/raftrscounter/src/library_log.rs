@@ -2,7 +2,7 @@
 
 use std::fmt::{Arguments, Write};
 
-use slog::{Drain, Key, Level, Logger, OwnedKVList, Record, Serializer, KV};
+use slog::{Drain, KV, Key, Level, Logger, OwnedKVList, Record, Serializer};
 
 pub fn logger() -> Logger {
     Logger::root(ToTracing.filter_level(Level::Info).ignore_res(), slog::o!())

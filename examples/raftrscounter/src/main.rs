@@ -1,9 +1,9 @@
 use std::net::{SocketAddr, UdpSocket};
 use std::process::ExitCode;
-use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
-use raftrscounter::{serve, Bug, Result, Style};
+use raftrscounter::{Bug, Result, Style, serve};
 use signal_hook::consts::{SIGINT, SIGTERM};
 
 const USAGE: &str = "usage: raftrscounter -id N -peers ADDRESS,ADDRESS,... [-style NAME] [-bug NAME]";

@@ -1,7 +1,7 @@
 use std::net::UdpSocket;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
 
-use raftrscounter::{serve, Bug, Style};
+use raftrscounter::{Bug, Style, serve};
 
 /// Runs three nodes until each has counted to 10.
 fn replicate(style: Style, bug: Option<Bug>, max_ticks: u32) {

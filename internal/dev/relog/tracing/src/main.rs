@@ -3,7 +3,7 @@
 use std::{cell::RefCell, env, error::Error, fmt, io, time::Duration};
 
 use serde_json::Value;
-use tracing::{debug, debug_span, field, info, info_span, warn, Level};
+use tracing::{Level, debug, debug_span, field, info, info_span, warn};
 use tracing_subscriber::fmt::{format::Writer, time::FormatTime};
 
 thread_local! {

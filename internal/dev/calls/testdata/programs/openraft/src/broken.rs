@@ -5,7 +5,7 @@ use std::time::Duration;
 use openraftcounter::{Bug, COUNTER};
 use tokio::time::timeout;
 
-use crate::cluster::{members, Cluster, Style};
+use crate::cluster::{Cluster, Style, members};
 
 async fn write_with(bug: Bug) {
     let cluster = Cluster::new(1, Style { bug: Some(bug), ..Style::default() }).await;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use openraft::{BasicNode, Config, SnapshotPolicy};
-use openraftcounter::{Bug, Machine, Raft, COUNTER};
+use openraftcounter::{Bug, COUNTER, Machine, Raft};
 use tokio::time::sleep;
 
 use crate::network::Network;

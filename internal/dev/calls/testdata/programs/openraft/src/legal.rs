@@ -6,7 +6,7 @@ use openraft::BasicNode;
 use openraftcounter::COUNTER;
 use tokio::time::sleep;
 
-use crate::cluster::{members, Cluster, Style};
+use crate::cluster::{Cluster, Style, members};
 
 /// It is longer than any wait that the rules allow.
 const LONG: Duration = Duration::from_secs(4);

@@ -10,7 +10,7 @@ use openraft::{
     BasicNode, Entry, LogId, LogState, RaftLogReader, RaftSnapshotBuilder, Snapshot, SnapshotMeta, StoredMembership,
     Vote,
 };
-use openraftcounter::{Bug, Machine, Types, COUNTER};
+use openraftcounter::{Bug, COUNTER, Machine, Types};
 use tokio::time::sleep;
 
 use crate::cluster::Style;

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use raft::prelude::*;
 
-use crate::cluster::{add_learner, Cluster};
-use crate::node::{Style, ELECTION_TICKS};
+use crate::cluster::{Cluster, add_learner};
+use crate::node::{ELECTION_TICKS, Style};
 
 /// It is longer than the time for which the rules allow a loop to pause.
 const STALL: Duration = Duration::from_secs(3);

@@ -3,7 +3,7 @@
 use raft::prelude::*;
 use raft::storage::MemStorage;
 
-use crate::node::{Node, Style, ELECTION_TICKS};
+use crate::node::{ELECTION_TICKS, Node, Style};
 
 #[derive(Default)]
 pub struct Cluster {

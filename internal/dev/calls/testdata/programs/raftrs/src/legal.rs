@@ -3,11 +3,11 @@
 use std::thread::sleep;
 use std::time::Duration;
 
-use raft::prelude::*;
 use raft::ReadOnlyOption;
+use raft::prelude::*;
 
-use crate::cluster::{add_learner, Cluster};
-use crate::node::{Style, ELECTION_TICKS};
+use crate::cluster::{Cluster, add_learner};
+use crate::node::{ELECTION_TICKS, Style};
 
 /// It is longer than any wait that a rule counts in election timeouts.
 const LONG: usize = 12 * ELECTION_TICKS;

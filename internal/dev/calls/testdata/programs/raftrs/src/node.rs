@@ -1,9 +1,9 @@
 //! One node and its Ready loop.
 
 use protobuf::Message as _;
+use raft::StateRole;
 use raft::prelude::*;
 use raft::storage::MemStorage;
-use raft::StateRole;
 
 use crate::store::Store;
 
@@ -175,10 +175,10 @@ impl Node {
         if !self.breaks("entries-not-stored") {
             memory.wl().append(ready.entries()).unwrap();
         }
-        if !self.breaks("hardstate-not-stored") {
-            if let Some(state) = ready.hs() {
-                memory.wl().set_hardstate(state.clone());
-            }
+        if !self.breaks("hardstate-not-stored")
+            && let Some(state) = ready.hs()
+        {
+            memory.wl().set_hardstate(state.clone());
         }
     }
 
