@@ -15,11 +15,6 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # cmd/raftdiag/released_test.go reads the released commits
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchains
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 # for the partitions of raftdiag stress
       - run: .ci/run

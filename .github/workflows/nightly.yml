@@ -14,11 +14,6 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchains
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 # for the partitions of raftdiag stress
       - run: make nightly

@@ -30,6 +30,9 @@ jobs:
       - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: picture/web/package.json
       - id: pages
         uses: actions/configure-pages@v6
       - run: make site

@@ -108,7 +108,7 @@ func snake(s string) string { return strings.ToLower(strings.Replace(s, "raft", 
 var tries = map[string]try{
 	"Rust":   {"main.rs", "event.rs", "mod event;\nuse event::*;\nfn main() {\n", "}\n", snake, "false", [][]string{{"rustc", "main.rs"}, {"./main"}}},
 	"Java":   {"Main.java", "RaftEvents.java", "class Main {\npublic static void main(String[] a) {\n", "}\n}\n", func(s string) string { return "RaftEvents." + s }, "false", [][]string{{"javac", "Main.java", "RaftEvents.java"}, {"java", "Main"}}},
-	"C++":    {"main.cpp", "event.hpp", "#include \"event.hpp\"\nint main() {\n", "}\n", snake, "false", [][]string{{"c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "main.cpp"}, {"./a.out"}}},
+	"C++":    {"main.cpp", "event.hpp", "#include \"event.hpp\"\nint main() {\n", "}\n", snake, "false", [][]string{{"c++", "-std=c++23", "-Wall", "-Wextra", "-Werror", "main.cpp"}, {"./a.out"}}},
 	"Python": {"main.py", "event.py", "from event import *\n", "", snake, "False", [][]string{{"python3", "main.py"}}},
 	// Stripping the types leaves JavaScript.
 	"TypeScript": {"main.mjs", "event.mjs", "import { raftFact, raftMessage, raftState } from './event.mjs';\n", "", camel, "false",

@@ -1,8 +1,6 @@
-from __future__ import annotations
-
 import json
 import sys
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 
 def raft_message(
@@ -45,7 +43,7 @@ def raft_state(node: object, kind: str, term: int, vote: object, last: int) -> N
 
 
 def _raft_line(node: object, kind: str, term: int, text: object, **more: object) -> None:
-    now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+    now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
     line = {"time": now, "node": str(node), "kind": kind, "term": term, "text": str(text), **more}
     sys.stdout.write(json.dumps(line) + "\n")
     sys.stdout.flush()

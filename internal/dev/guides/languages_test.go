@@ -119,7 +119,7 @@ func declareRust(v variable) string {
 }
 
 func buildRust(t *testing.T, dir string, setUp map[string]string, functions string) []string {
-	write(t, dir, "Cargo.toml", "[package]\nname = \"guide-statements\"\nedition = \"2021\"\n\n"+setUp["toml"])
+	write(t, dir, "Cargo.toml", "[package]\nname = \"guide-statements\"\nedition = \"2024\"\n\n"+setUp["toml"])
 	copyFiles(t, dir, "internal/dev/guides/testdata/Cargo.lock")
 	write(t, dir, "src/main.rs", setUp["rust"]+functions+`
 fn main() {
@@ -246,7 +246,11 @@ func declareC(v variable) string {
 func buildC(t *testing.T, dir string, setUp map[string]string, functions string) []string {
 	write(t, dir, "main.c", setUp["c"]+"#include <stdbool.h>\n#include <stdlib.h>\n"+functions+
 		"int main(void) { round0(); round1(); _Exit(0); }\n")
-	run(t, dir, "cc", "-std=gnu11", "-O2", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "main.c")
+
+	// The oldest standard that the guide names, and the current one.
+	for _, standard := range []string{"-std=gnu11", "-std=gnu23"} {
+		run(t, dir, "cc", standard, "-O2", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "main.c")
+	}
 	return []string{"./a.out"}
 }
 
@@ -263,6 +267,10 @@ func declareCPP(v variable) string {
 func buildCPP(t *testing.T, dir string, setUp map[string]string, functions string) []string {
 	write(t, dir, "main.cpp", setUp["c++"]+"#include <cstdlib>\n#include <vector>\n"+functions+
 		"int main() { round0(); round1(); std::_Exit(0); }\n")
-	run(t, dir, "c++", "-std=c++11", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "main.cpp")
+
+	// The oldest standard that the guide names, and the current one.
+	for _, standard := range []string{"-std=c++11", "-std=c++23"} {
+		run(t, dir, "c++", standard, "-Wall", "-Wextra", "-Wpedantic", "-Werror", "main.cpp")
+	}
 	return []string{"./a.out"}
 }

@@ -5,10 +5,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +12,9 @@ import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.slf4j.spi.LoggingEventBuilder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectMapper;
 
 /** Logs the event lines on standard input through Logback, with the node in the MDC and the rest as key-value pairs. */
 final class Relog {
@@ -39,7 +38,7 @@ final class Relog {
         this.event = event;
     }
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) {
         ReplayAppender appender = configure(switch (String.join(" ", args)) {
             case "json" -> new JsonEncoder();
             case "logstash" -> new LogstashEncoder();
@@ -48,7 +47,7 @@ final class Relog {
 
         MappingIterator<JsonNode> events = JSON.readerFor(JsonNode.class).readValues(System.in);
         events.forEachRemaining(event -> {
-            appender.time = Instant.parse(event.required("time").asText());
+            appender.time = Instant.parse(event.required("time").asString());
             new Relog(event).log();
         });
     }
@@ -119,7 +118,7 @@ final class Relog {
     }
 
     private String text(String key) {
-        return event.required(key).asText();
+        return event.required(key).asString();
     }
 
     private Long number(String key) {
