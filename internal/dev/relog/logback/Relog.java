@@ -95,7 +95,7 @@ final class Relog {
     }
 
     private LoggingEventBuilder message() {
-        boolean isAccepted = !event.path("reject").asBoolean();
+        boolean isAccepted = !event.path("reject").asBoolean(false);
         return switch (text("type")) {
             case "MsgApp" -> header("APPEND_ENTRIES_REQUEST")
                     .addKeyValue("prevLogIndex", number("index")).addKeyValue("prevLogTerm", number("log_term"))
