@@ -18,7 +18,7 @@ import (
 
 var (
 	storedHost  = regexp.MustCompile(`\b(?:host([0-9])|nowhere)\b`)
-	storedError = regexp.MustCompile(`("method":"[\w.]+",[^{}]*"error":"[^"\\]+|std::io::error::Error: the counter)`)
+	storedError = regexp.MustCompile(`("method":"[\w.]+",[^{}]*"error":"[^"\\]+|::io::error::Error: the counter)`)
 )
 
 // disguise gives the hosts of a stored trace names that have no recognisable form, and puts a payload into the errors of its
