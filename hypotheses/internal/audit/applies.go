@@ -193,7 +193,7 @@ func (n *node) commitTo(l *line, commit int64) {
 	case n.tenure != nil && n.showsReceivedAppends && n.commitsAsLeader(commit, l.at.I):
 		n.commitAsLeader(l, commit)
 		n.confirmed = max(n.confirmed, commit)
-	case l.leads(), n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
+	case n.leadsNewestTerm(l), n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
 		n.confirmed = max(n.confirmed, commit)
 	case n.tenure == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
 		n.unconfirmed = sighting{commit, l.at}

@@ -43,6 +43,7 @@ type tenure struct {
 	firstSend   timeline.Proof
 	firstAppend sighting // how far its first append reaches at most
 	inherited   entry    // the last entry from before its term, if the campaign and an append agree on it
+	lastOlder   int64    // the highest index that an append shows to hold an entry of an earlier term
 	sent        sighting // the highest index that it has sent
 
 	firstWrite, lastWrite sighting
@@ -146,6 +147,9 @@ func (n *node) noteAppend(l *line, g *tenure) {
 	}
 	if l.entries() > 0 {
 		g.sent.raise(l.leastEnd(), l.at)
+	}
+	if 0 < l.logTerm() && l.logTerm() < g.term {
+		g.lastOlder = max(g.lastOlder, l.index())
 	}
 
 	c := g.campaign
@@ -276,7 +280,8 @@ func (r *run) hasDiverged(node model.NodeID, write entry) bool {
 
 // firstOwn returns an index from which on the leader's entries are of its own term, which may be unbounded.
 func (g *tenure) firstOwn() sighting {
-	if g.firstWrite.at.OK() {
+	hasWrongIndex := g.firstWrite.value < g.lastOlder && !g.overwrites
+	if g.firstWrite.at.OK() && !hasWrongIndex {
 		return g.firstWrite
 	}
 
@@ -290,6 +295,12 @@ func (g *tenure) firstOwn() sighting {
 
 // leads reports whether a line is within a tenure, although it may not accuse the leader.
 func (l *line) leads() bool { return l.at.Lane.TenureAt(l.at.I) != nil }
+
+// leadsNewestTerm reports whether a line is within a tenure of the highest term that the node has heard of.
+func (n *node) leadsNewestTerm(l *line) bool {
+	ten := n.lane.TenureAt(l.at.I)
+	return ten != nil && int64(ten.Term) >= n.term.value
+}
 
 func (r *run) sortTenures() {
 	slices.SortStableFunc(r.tenures, func(a, b *tenure) int { return cmp.Compare(a.term, b.term) })
