@@ -82,7 +82,9 @@ func hasFirmBreach(r *model.Report) bool {
 
 // Overlapping and queued requests, errors of the store, forwarded writes and frequent snapshots break no invariant.
 func TestCorrectServerHasNoBreach(t *testing.T) {
-	forSeeds(t, "server", auditSeeds.list(), func(t *testing.T, seed uint64) {
+	const respondsAsDeposed = 148511317 // a leader logs the receipt of a later term before it handles a response
+
+	forSeeds(t, "server", append(auditSeeds.list(), respondsAsDeposed), func(t *testing.T, seed uint64) {
 		w := runStress(ordinary.DrawServer(seed), nil)
 		if r := reportOnLogs(t, w.logs); listViolations(r) != nil {
 			t.Errorf("got %v: %s\n%s", listViolations(r), r.Answer.Headline, w.story)
@@ -92,7 +94,9 @@ func TestCorrectServerHasNoBreach(t *testing.T) {
 
 // A correct program breaks no invariant under kills, restarts and pauses, wherever each log ends and whatever the clocks say.
 func TestCorrectRunHasNoBreach(t *testing.T) {
-	forSeeds(t, "restarts", auditSeeds.list(), func(t *testing.T, seed uint64) {
+	const commitsNoOp = 330571208 // only applied entries show the commit index, and a leader's no-op has no such line
+
+	forSeeds(t, "restarts", append(auditSeeds.list(), commitsNoOp), func(t *testing.T, seed uint64) {
 		w, rng := runStress(ordinary.DrawStress(seed), nil), rand.New(rand.NewPCG(seed, 3))
 		for name, logs := range map[string]simapp.Logs{
 			"whole": w.logs, "cut": keepHeads(w.logs, rng.Float64), "clock": changeClock(rng, w.logs),

@@ -61,12 +61,18 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 	}
 
 	// The last index of a vote request may be a length.
-	if g := r.findAudited(ten); g != nil && g.firstWrite.at.OK() && g.firstWrite.value <= int64(now) {
+	g := r.findAudited(ten)
+	if g != nil && g.firstWrite.at.OK() && g.firstWrite.value <= int64(now) {
+		return
+	}
+
+	// An applied entry is only a lower bound of the commit index, which may have reached a no-op that is applied without a line.
+	last := old.Event().Index
+	if rise.Kind() == model.Applied && (g == nil || g.firstAppend.value > int64(last)) {
 		return
 	}
 
 	// Commits may be logged entry by entry, and the leader's own entry then follows. Once that is accepted, all before it are safe.
-	last := old.Event().Index
 	next, _ := l.First(model.Received, rise.I, ten.End)
 	then, _ := l.CommitAt(cmp.Or(next.I, ten.End))
 	isMatched := slices.ContainsFunc(l.All(model.ProgressRow, shown.I, rise.I), func(p timeline.Proof) bool {

@@ -74,12 +74,13 @@ type testEnding interface {
 type paperStaging struct {
 	ending       testEnding
 	isExplained  bool // a broken rule explains the failure, and has its own stall
+	hasHeldLock  bool // a node that waits for it looks unreachable
 	hidesCommits bool
 }
 
 // StagingOfPaper returns what a test has staged, by its trace.
 func StagingOfPaper(paper *traced.Result, o check.Options) check.Staging {
-	return paperStaging{paper.Ending, paper.IsExplained(), o.Hidden.Has(stage.Commits)}
+	return paperStaging{paper.Ending, paper.IsExplained(), paper.HasHeldLock, o.Hidden.Has(stage.Commits)}
 }
 
 func (s paperStaging) Expects(e *model.Episode, origin check.Origin) bool {
@@ -88,6 +89,8 @@ func (s paperStaging) Expects(e *model.Episode, origin check.Origin) bool {
 		return true
 	case origin == check.OwnError, isOutsideRaft(*e):
 		return false
+	case s.hasHeldLock && isLoss(*e):
+		return true
 	case e.Impact == model.NoImpact, s.ending.HasHealed(e), s.ending.IsInjected(e), s.ending.NeedsElection(e):
 		return true
 	}

@@ -30,6 +30,7 @@ type scene struct {
 	End         check.Claim // of the server logs
 	Calls       check.Calls
 	Loss        follow.Loss
+	HasHeldLock bool
 	HasFailed   bool
 
 	Run      tracedRun
@@ -222,7 +223,8 @@ var steps = map[string]step{
 	"areBreachesAside": func(s *scene) any { return areBreachesAside(&s.Group, s.Group.TestRun.Failure) },
 	"paperExpects": func(s *scene) any {
 		origin := map[bool]check.Origin{true: check.OwnError}[s.HasFailed]
-		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.Evidence.Options.Hidden.Has(stage.Commits)}.Expects(s.episode(), origin)
+		hidesCommits := s.Evidence.Options.Hidden.Has(stage.Commits)
+		return paperStaging{s.Ending, s.Group.Replay.IsExplained(), s.HasHeldLock, hidesCommits}.Expects(s.episode(), origin)
 	},
 	"isAboutViolation": func(s *scene) any {
 		v, _ := findSubject(&s.Group)

@@ -81,8 +81,9 @@ func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 			continue
 		}
 
+		// A deposed leader may log the receipt of a later term before it has handled the response.
 		answer, ok := in.findStaleResponse(l, p)
-		if !ok {
+		if !ok || l.TenureAt(p.I) == nil {
 			continue
 		}
 		if a := answer.Event(); a.Reject || !a.Has(model.HasIndex) || a.Index != e.Match || !mayHaveLed(l, a.Term) {

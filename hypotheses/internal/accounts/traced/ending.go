@@ -17,12 +17,17 @@ type Ending struct {
 	hasMajority bool       // without those
 	leading     []string   // the nodes that have not stepped down
 	heardIn     int64      // the highest term in which a node has just had responses from a majority
+	lastLed     int64      // the term of the newest tenure
 }
 
 func (r *run) ending() (end Ending) {
 	if _, by := recent.Committed(r.log.All); by != nil {
 		role, _ := by.Proof.Lane.RoleAt(by.Proof.I + 1)
 		end.committedIn = role.Term
+	}
+
+	if last := r.log.LastTenure(); last != nil {
+		end.lastLed = last.Term
 	}
 
 	for _, l := range r.last.Lanes {
@@ -67,9 +72,12 @@ func (r *run) hasMajority(lines recent.Lines) bool {
 }
 
 // NeedsElection reports whether the leader of the stall e has been left behind by a connected majority, which should elect its own.
-// A leader that has learnt of the later term is not cut off from it.
+// One that has learnt of the later term is not cut off, and its stall stands until another node leads.
 func (end Ending) NeedsElection(e *model.Episode) bool {
-	return e.Leader != nil && e.Term != nil && slices.Contains(end.leading, *e.Leader) && end.heardIn > int64(*e.Term)
+	if e.Leader == nil || e.Term == nil || end.heardIn <= int64(*e.Term) {
+		return false
+	}
+	return slices.Contains(end.leading, *e.Leader) || end.lastLed > int64(*e.Term)
 }
 
 // HasHealed reports whether a later leader committed after the stall e.

@@ -23,8 +23,9 @@ type Result struct {
 	Stall      *check.Result
 	StallBasis model.Basis // that of its deviation
 
-	// Ending is set for a failed test.
-	Ending Ending
+	// These are set for a failed test.
+	Ending      Ending
+	HasHeldLock bool // its stacks show a blocked goroutine that seems to hold a mutex
 }
 
 // Judge checks a group whose [Profile] has each step, and explains why its test failed. Outside a test the run is not known

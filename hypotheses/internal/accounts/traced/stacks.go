@@ -9,6 +9,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// heldLockRules are broken by a goroutine that keeps a mutex.
+var heldLockRules = []string{
+	testfail.LocksTwice.Name, testfail.NotReleased.Name, testfail.LockOrder.Name, testfail.SendsLocked.Name, testfail.WaitsLocked.Name,
+}
+
 // addStacks merges the panic, hang or data race in the test's output with the deviations of the trace.
 func (result *Result) addStacks(r *run) {
 	found := result.blameBlockedTimer(r, testfail.Deviations(r.options.Failure))
@@ -21,6 +26,7 @@ func (result *Result) addStacks(r *run) {
 	}
 
 	d := &found[0]
+	result.HasHeldLock = slices.Contains(heldLockRules, d.Rule)
 	if d.Certainty == model.Possible && r.confirmsHolder(d) {
 		d.Certainty = model.Likely
 	}

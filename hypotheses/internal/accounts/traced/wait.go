@@ -66,7 +66,7 @@ func (r *run) explainWait(kind testfail.Kind, fit []*audit.Breach) (found []*sus
 	})
 	if len(stalling) > 0 {
 		breaches := r.explainHarm(stalling, fit)
-		if len(found) > 0 && found[0].since < breaches[0].since {
+		if len(found) > 0 && found[0].since < breaches[0].since && !countsFalseAccepts(found[0], breaches[0]) {
 			found = append(found, breaches...)
 		} else {
 			found = append(breaches, found...)
@@ -77,6 +77,11 @@ func (r *run) explainWait(kind testfail.Kind, fit []*audit.Breach) (found []*sus
 		x.stall = stalls[0]
 	}
 	return found
+}
+
+// countsFalseAccepts reports whether a leader is blamed for not committing what followers have only claimed to store.
+func countsFalseAccepts(stall, breach *suspect) bool {
+	return stall.rule == &rules.NoCommit.Rule && breach.rule.Part == rules.AppendPart
 }
 
 // lagsSince reports whether the node of a line lags, and has applied no command since. Damage to a log lasts, however old it is.

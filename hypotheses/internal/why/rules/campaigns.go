@@ -187,7 +187,9 @@ func findSilentCandidate(s *Symptom, n model.NodeID) *Finding {
 		return nil
 	}
 	f := blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(lines.Last(), "its last line"))
-	f.Cause = causes.QuorumLost
+	if !s.Facts.Has(stage.Assignments) { // an automatic tracer would show the requests, so the network is not at fault
+		f.Cause = causes.QuorumLost
+	}
 	return f.in(CampaignPart, LockPart).given(s.ProveAbsence(n, timeline.SendLine(model.MsgVote), len(candidacies), candidacies[0], nil))
 }
 
