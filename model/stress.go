@@ -56,6 +56,9 @@ type StressRun struct {
 	Acknowledged int `json:"acknowledged"` // how many writes succeeded
 	ReadBack     int `json:"read_back"`    // how many of those a read has found
 
+	// Rate is how many reads and writes succeeded in a second, on average over a whole run that passed.
+	Rate float64 `json:"rate,omitempty"`
+
 	CheckedReads int `json:"checked_reads,omitempty"` // how many reads of --linearizable returned a value
 
 	// EmptyReads is how many reads of --linearizable exited with 0 and showed no value, after a put of their key had succeeded.

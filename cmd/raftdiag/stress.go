@@ -30,7 +30,8 @@ import (
 // stressFlags are the flags of the stress command.
 type stressFlags struct {
 	stressCluster
-	steps, outputs   []string
+	steps, skipped   []string
+	outputs          []string
 	out, from, color string
 
 	seed       uint64
@@ -65,9 +66,15 @@ refuses to start if a port of the commands is in use, or a server responds to --
 Without namespaces, a default or random run also skips partitions, and says so.
 
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
-that survives its restarts. Clients get a new key $K and value $V for each write:
---put must exit with 0 only if it succeeded, and --get must print the value. For
-other services, --write and --read get a new number $N, and exit with 0 on success.
+that survives its restarts. Clients get a new key $K and value $V for each write.
+They are one of these, of which the first two make hundreds of writes a second:
+
+  requests   --put and --get are METHOD http://URL BODY. Only a 2xx is a success.
+  --client   keeps running. It reads "put KEY VALUE" or "get KEY" on each line, and
+             answers "ok", "ok VALUE", "none" or "error TEXT".
+  commands   --put exits with 0 only if it succeeded, and --get prints the value.
+
+For other services, --write and --read get a new number $N, and exit with 0 on success.
 
 A step fails if writes do not resume, a node exits or does not catch up, a write
 succeeds without a majority, an acknowledged write cannot be read back, a read is
@@ -78,8 +85,9 @@ at most %d MiB each, are kept for analyze and timeline.
 The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, and 1 for another
 failed step.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listSteps(append(stress.ExtraSteps(), stress.Random)...),
 			stress.MaxLogMiB),
-		Example: `  raftdiag stress Procfile --put 'curl -fs localhost:800$I/$K -d $V' \
-    --get 'curl -fs localhost:800$I/$K' --linearizable
+		Example: `  raftdiag stress Procfile --put 'POST http://localhost:800$I/$K $V' \
+    --get 'GET http://localhost:800$I/$K' --linearizable
+  raftdiag stress Procfile --client './kvclient localhost:900$I' --skip long-lag
   raftdiag stress Procfile --write ./put.sh --steps leader-restart:5
   raftdiag stress --from logs --steps random:20 --shrink`,
 		Args: oneArg,
@@ -91,6 +99,7 @@ failed step.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listS
 	completeAllow(cmd)
 	outputFlag(cmd, &f.outputs, analyzeFormats())
 	flags.StringSliceVar(&f.steps, "steps", nil, "run only these `STEPS`, separated by commas; NAME:5 repeats one")
+	flags.StringSliceVar(&f.skipped, "skip", nil, "leave out a `STEP`, also from those of random:N (repeatable)")
 	flags.Uint64Var(&f.seed, "seed", 0, "the `NUMBER` that draws the steps of random:N (default a new one)")
 	flags.BoolVar(&f.shrinks, "shrink", false, "after a failure, look for the fewest steps that fail in the same way")
 	flags.DurationVar(&f.shrinkTime, "shrink-time", 10*time.Minute, "longest `DURATION` of --shrink")
@@ -230,11 +239,16 @@ func (f *stressFlags) planSteps(flags *pflag.FlagSet, o *stress.Options) (notes 
 		return nil, exit.Usagef("--steps: %w", err)
 	}
 
+	o.Skipped = slices.Compact(slices.Sorted(slices.Values(f.skipped)))
+	if o.Steps, err = stress.SkipSteps(o.Steps, o.Skipped); err != nil {
+		return nil, exit.Usagef("--skip: %w", err)
+	}
+
 	if !flags.Changed("seed") {
 		const seeds = 1_000_000 // few enough to type
 		f.seed = rand.Uint64N(seeds)
 	}
-	if stress.DrawSteps(o.Steps, f.seed) {
+	if stress.DrawSteps(o.Steps, f.seed, o.Skipped...) {
 		notes = append(notes, fmt.Sprint("Seed: ", f.seed))
 	} else if flags.Changed("seed") {
 		return nil, exit.Usagef("--seed needs random steps (hint: add --steps random:20)")

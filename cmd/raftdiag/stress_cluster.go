@@ -24,12 +24,12 @@ type stressCluster struct {
 	formatFiles       []string
 	folder            string // to which those paths are relative; empty for the working folder
 
-	put, get, write, read, setup, build string
+	put, get, client, write, read, setup, build string
 
 	nodes       []string
 	allowed     []string
 	sharedPorts []int
-	lag         int
+	lag, rate   int
 	timeout     time.Duration
 
 	isTraced, isLinearizable, usesHostNetwork bool
@@ -38,11 +38,16 @@ type stressCluster struct {
 // mostLag catches a mistyped count. So many writes take about half an hour.
 const mostLag = 100_000
 
+// mostRate is more than the clients can reach.
+const mostRate = 1_000_000
+
 func (c *stressCluster) define(flags *pflag.FlagSet) {
-	flags.StringVar(&c.put, "put", "", "shell `COMMAND` that sets the key $K to $V through node $I")
-	flags.StringVar(&c.get, "get", "", "shell `COMMAND` that prints the value of $K through node $I")
-	flags.StringVar(&c.write, "write", "", "in place of --put: shell `COMMAND` that writes $N through node $I")
-	flags.StringVar(&c.read, "read", "", "in place of --get: shell `COMMAND` that succeeds if node $I has the write $N")
+	flags.StringVar(&c.put, "put", "", "`COMMAND` or HTTP request that sets the key $K to $V through node $I")
+	flags.StringVar(&c.get, "get", "", "`COMMAND` or HTTP request that gives the value of $K through node $I")
+	flags.StringVar(&c.client, "client", "", "in place of both: `COMMAND` that keeps running, and answers puts and gets through node $I")
+	flags.IntVar(&c.rate, "rate", stress.DefaultRate, "the highest `NUMBER` of writes a second")
+	flags.StringVar(&c.write, "write", "", "in place of --put: `COMMAND` or request that writes $N through node $I")
+	flags.StringVar(&c.read, "read", "", "in place of --get: `COMMAND` or request that succeeds if node $I has the write $N")
 	flags.BoolVar(&c.isLinearizable, "linearizable", false, "also overwrite and read a few keys through each node, and fail on a stale read")
 	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
 	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start, on the host's network")
@@ -115,7 +120,8 @@ func (c *stressCluster) resolveAll(paths []string) (resolved []string) {
 
 // listOptions checks the arguments, and reads the files that they name.
 func (c *stressCluster) listOptions() (o *stress.Options, err error) {
-	o = &stress.Options{Write: cmp.Or(c.put, c.write), Read: cmp.Or(c.get, c.read), HasKeys: c.put != "",
+	o = &stress.Options{Write: cmp.Or(c.put, c.client, c.write), Read: cmp.Or(c.get, c.client, c.read),
+		HasKeys: c.put+c.client != "", IsLasting: c.client != "", Rate: c.rate,
 		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout, IsLinearizable: c.isLinearizable,
 		UsesHostNetwork: c.usesHostNetwork, SharedPorts: c.sharedPorts, Allowed: c.allowed}
 
@@ -123,11 +129,15 @@ func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 	case !stress.IsSupported:
 		return nil, exit.Usagef("stress needs process groups and SIGSTOP, which %s lacks (hint: run it on Linux, macOS or WSL)", runtime.GOOS)
 	case c.procfile == "" || strings.TrimSpace(o.Write) == "":
-		return nil, exit.Usagef("stress needs a Procfile and --put or --write (hint: raftdiag stress --help)")
+		return nil, exit.Usagef("stress needs a Procfile and --put or --write, or --client (hint: raftdiag stress --help)")
+	case c.client != "" && c.put+c.get+c.write+c.read != "":
+		return nil, exit.Usagef("--client cannot be combined with --put, --get, --write or --read")
 	case c.put+c.get != "" && c.write+c.read != "":
 		return nil, exit.Usagef("--put and --get cannot be combined with --write or --read (hint: each of them gets $K, $V and $N)")
-	case c.isLinearizable && (c.put == "" || strings.TrimSpace(c.get) == ""):
-		return nil, exit.Usagef("--linearizable needs --put and --get")
+	case c.isLinearizable && (!o.HasKeys || strings.TrimSpace(o.Read) == ""):
+		return nil, exit.Usagef("--linearizable needs --put and --get, or --client")
+	case c.rate < 1 || c.rate > mostRate:
+		return nil, exit.Usagef("--rate must be from 1 to %d", mostRate)
 	case c.timeout <= 0:
 		return nil, exit.Usagef("--timeout must be positive")
 	case c.lag < 1 || c.lag > mostLag:
@@ -154,6 +164,10 @@ func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 
 // checkSyntax has the shell parse a command without running it.
 func checkSyntax(command stress.Command) error {
+	if command.IsRequest() {
+		return nil
+	}
+
 	complaint, err := exec.Command("/bin/sh", "-n", "-c", command.Text).CombinedOutput()
 	if err != nil {
 		return exit.Usagef("%s cannot be run: %q (hint: it runs under /bin/sh, which may not be bash)",

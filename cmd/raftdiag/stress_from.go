@@ -82,10 +82,12 @@ func (f *stressFlags) anchorPaths() (err error) {
 	return err
 }
 
-// copyFlags sets the stored flags that are not overridden. A command of one pair of clients overrides both of the other pair.
+// copyFlags sets the stored flags that are not overridden. A command of one kind of client overrides those of the other kinds.
 func copyFlags(flags, stored *pflag.FlagSet) (err error) {
 	hasKeys, hasNumbers := flags.Changed("put") || flags.Changed("get"), flags.Changed("write") || flags.Changed("read")
-	isReplaced := map[string]bool{"write": hasKeys, "read": hasKeys, "put": hasNumbers, "get": hasNumbers}
+	isLasting := flags.Changed("client")
+	isReplaced := map[string]bool{"write": hasKeys || isLasting, "read": hasKeys || isLasting,
+		"put": hasNumbers || isLasting, "get": hasNumbers || isLasting, "client": hasKeys || hasNumbers}
 
 	stored.Visit(func(flag *pflag.Flag) {
 		if flags.Changed(flag.Name) || isReplaced[flag.Name] {

@@ -67,6 +67,7 @@ func (r *Raft) RequestVote(args RequestVoteArgs, reply *RequestVoteReply) error 
 	r.observeTerm(args.Term)
 	lastTerm := r.entry(r.lastIndex()).Term
 	isUpToDate := args.LastLogTerm > lastTerm || args.LastLogTerm == lastTerm && args.LastLogIndex >= r.lastIndex()
+	isUpToDate = isUpToDate || r.fault == uncheckedVote
 	canVote := r.votedFor == 0 || r.votedFor == args.CandidateID
 
 	*reply = RequestVoteReply{Term: r.currentTerm, VoteGranted: args.Term == r.currentTerm && canVote && isUpToDate}

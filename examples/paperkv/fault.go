@@ -31,12 +31,17 @@ const (
 	lazyCatchUp      fault = "lazy-catch-up"     // the leader sends entries only when a client writes
 	unloadedSnapshot fault = "unloaded-snapshot" // a follower takes the index of a snapshot, and not its values
 
+	unsyncedLog    fault = "unsynced-log"    // a node replies before it syncs its log, which only a snapshot does
+	uncheckedVote  fault = "unchecked-vote"  // a voter does not compare the candidate's log with its own
+	rejectedCommit fault = "rejected-commit" // a follower takes the commit index from an append that it rejects
+
 	deposedRead fault = "deposed-read" // a leader serves linearizable reads without confirming that it still leads
 )
 
 var faults = []fault{
 	noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers,
 	lowMatch, keptVote, lostWakeup, forgottenLog, earlyAnswer, noTruncation, replacedWrite, lazyCatchUp, unloadedSnapshot, deposedRead,
+	unsyncedLog, uncheckedVote, rejectedCommit,
 }
 
 func (f *fault) choose(name string) error {

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"maps"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"sync"
 	"time"
@@ -37,6 +38,8 @@ type Raft struct {
 	dir    string // for its state; empty if it stores nothing
 	logger *slog.Logger
 
+	proposals chan *proposal // only the holder of mu receives
+
 	mu          sync.Mutex // guards all below; unexported methods expect it to be held, unless they take it
 	role        role
 	currentTerm int
@@ -50,12 +53,17 @@ type Raft struct {
 	electionDue time.Time
 	values      map[string]string
 	waiting     map[int]chan Entry // by index; gets the entry that is applied there
+	file        *os.File           // of its state
+	stored      int                // the last index up to which that file agrees with the log
+
+	isSendingSnapshot map[int]bool // by peer
 }
 
 func newRaft(id int, peers connections, f fault, dir string, logger *slog.Logger) (*Raft, error) {
 	r := &Raft{
 		id: id, peers: peers, fault: f, dir: dir, logger: logger,
 		role: follower, log: make([]Entry, 1), values: map[string]string{}, waiting: map[int]chan Entry{},
+		proposals: make(chan *proposal, maxEntries), isSendingSnapshot: map[int]bool{},
 	}
 	if err := r.load(); err != nil {
 		return nil, err

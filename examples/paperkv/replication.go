@@ -33,14 +33,19 @@ func (r *Raft) sendHeartbeats() {
 
 // replicate sends each follower the entries that it has not acknowledged. One that needs the snapshot gets it as its next heartbeat.
 func (r *Raft) replicate() {
-	for peer, next := range r.nextIndex {
-		if next > r.lastIndex() || next <= r.snapshot.Index {
-			continue
-		}
-
-		last := r.fault.limit(omittedEntries, min(r.lastIndex(), next+maxEntries-1))
-		r.sendAppend(peer, r.entries(next, last), nil)
+	for peer := range r.nextIndex {
+		r.replicateTo(peer)
 	}
+}
+
+func (r *Raft) replicateTo(peer int) {
+	next := r.nextIndex[peer]
+	if next > r.lastIndex() || next <= r.snapshot.Index {
+		return
+	}
+
+	last := r.fault.limit(omittedEntries, min(r.lastIndex(), next+maxEntries-1))
+	r.sendAppend(peer, r.entries(next, last), nil)
 }
 
 // sendAppend tells followed, unless that is nil, if the peer responds in the same term. The channel must have room.
@@ -81,6 +86,7 @@ func (r *Raft) handleAppendReply(peer int, args AppendEntriesArgs, reply AppendE
 	}
 
 	// Replies may arrive out of order, so neither index moves back past a match.
+	isCatchingUp := false
 	switch {
 	case r.fault.affects(ignoredAcks, args):
 	case !reply.Success:
@@ -88,10 +94,14 @@ func (r *Raft) handleAppendReply(peer int, args AppendEntriesArgs, reply AppendE
 	case match > r.matchIndex[peer]:
 		r.matchIndex[peer] = match
 		r.nextIndex[peer] = match + 1
+		isCatchingUp = len(args.Entries) == maxEntries
 	}
 	r.logger.Debug("progress", "peer", peer, "match", r.matchIndex[peer], "next", r.nextIndex[peer])
 
 	r.advanceCommit()
+	if isCatchingUp {
+		r.replicateTo(peer)
+	}
 }
 
 // advanceCommit commits the last entry of the current term that a majority has.
@@ -140,6 +150,9 @@ func (r *Raft) accept(args AppendEntriesArgs) bool {
 	// The snapshot has only committed entries, which match those of any leader.
 	isCompacted := args.PrevLogIndex < r.snapshot.Index
 	if args.PrevLogIndex > r.lastIndex() || !isCompacted && r.entry(args.PrevLogIndex).Term != args.PrevLogTerm {
+		if index := min(args.LeaderCommit, r.lastIndex()); r.fault == rejectedCommit && index > r.commitIndex {
+			r.commit(index)
+		}
 		return false
 	}
 
@@ -151,6 +164,7 @@ func (r *Raft) accept(args AppendEntriesArgs) bool {
 		}
 		if index > r.lastIndex() || r.entry(index).Term != entry.Term && !r.fault.affectsIndex(noTruncation, index) {
 			r.log = append(r.log[:index-r.snapshot.Index], args.Entries[i:]...)
+			r.stored = min(r.stored, index-1)
 			r.persist()
 			break
 		}

@@ -2,8 +2,13 @@ package main
 
 import "maps"
 
-// snapshotEntries is how many entries are applied between two snapshots.
-const snapshotEntries = 50
+const (
+	// snapshotEntries is how many entries are applied between two snapshots, at least.
+	snapshotEntries = 50
+
+	// keysPerEntry makes snapshots rarer as they grow, so that their cost for each write stays the same.
+	keysPerEntry = 8
+)
 
 // A Snapshot replaces the log up to Index. Its values are never changed.
 type Snapshot struct {
@@ -26,13 +31,13 @@ type InstallSnapshotReply struct {
 
 // compact takes a snapshot if one is due. A node that stores nothing keeps its whole log.
 func (r *Raft) compact() {
-	if r.dir == "" || r.lastApplied < r.snapshot.Index+snapshotEntries {
+	if r.dir == "" || r.lastApplied < r.snapshot.Index+max(snapshotEntries, len(r.values)/keysPerEntry) {
 		return
 	}
 
 	snapshot := Snapshot{Index: r.lastApplied, Term: r.entry(r.lastApplied).Term, Values: maps.Clone(r.values)}
 	r.replaceLog(snapshot, r.entries(snapshot.Index+1, r.lastIndex()))
-	r.persist()
+	r.rewrite()
 }
 
 // replaceLog makes the log a snapshot and the entries that follow it.
@@ -48,20 +53,28 @@ func (r *Raft) restore(snapshot Snapshot, following []Entry) {
 	r.commitIndex, r.lastApplied = snapshot.Index, snapshot.Index
 }
 
+// sendSnapshot sends one at a time, since it may be large.
 func (r *Raft) sendSnapshot(peer int) {
+	if r.isSendingSnapshot[peer] {
+		return
+	}
+	r.isSendingSnapshot[peer] = true
+
 	args := InstallSnapshotArgs{Term: r.currentTerm, LeaderID: r.id, Snapshot: r.snapshot}
 	r.logSending(peer, args)
 
 	go func() {
 		reply, err := call[InstallSnapshotReply](r.peers[peer], "Raft.InstallSnapshot", args, rpcTimeout)
+
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.isSendingSnapshot[peer] = false
 		if err != nil {
 			r.logger.Warn("send failed", "peer", peer, "type", "InstallSnapshot", "error", err)
 			return
 		}
 		r.logReceived(peer, reply)
 
-		r.mu.Lock()
-		defer r.mu.Unlock()
 		r.observeTerm(reply.Term)
 		if r.role != leader || r.currentTerm != args.Term {
 			return
@@ -106,7 +119,7 @@ func (r *Raft) install(snapshot Snapshot) {
 	}
 
 	r.restore(snapshot, following)
-	r.persist()
+	r.rewrite()
 	r.logger.Info("committed", "commit", snapshot.Index)
 	r.logger.Debug("applied", "index", snapshot.Index, "entry_term", snapshot.Term)
 }

@@ -25,30 +25,30 @@ const (
 	timedOut  Outcome = "timed out" // the write may still commit
 )
 
+// A proposal is a command on its way into the log. Its other fields are guarded by the node's lock.
+type proposal struct {
+	command Command
+	index   int // 0 if the node does not lead
+	entry   Entry
+	applied chan Entry
+}
+
 // Put proposes a client's command, and waits until it is applied.
 func (r *Raft) Put(command Command, outcome *Outcome) error {
 	r.logger.Info("proposing")
+	p := &proposal{command: command, applied: make(chan Entry, 1)}
+	r.proposals <- p
+
 	r.mu.Lock()
-	if r.role != leader {
-		r.mu.Unlock()
+	r.appendProposals()
+	index, entry, applied := p.index, p.entry, p.applied
+	r.mu.Unlock()
+
+	if index == 0 {
 		*outcome = notLeader
 		r.logger.Info("proposal failed", "error", *outcome)
 		return nil
 	}
-
-	entry := Entry{Term: r.currentTerm, Command: command}
-	r.log = append(r.log, entry)
-	r.persist()
-	index := r.lastIndex()
-	applied := make(chan Entry, 1)
-	if r.fault.affectsIndex(earlyAnswer, index) {
-		applied <- entry
-	} else {
-		r.waiting[index] = applied
-	}
-	r.logger.Info("proposed", "index", index, "term", entry.Term)
-	r.replicate()
-	r.mu.Unlock()
 
 	timeout, checksEntry := commitTimeout, true
 	if r.fault.affectsIndex(replacedWrite, index) {
@@ -71,6 +71,34 @@ func (r *Raft) Put(command Command, outcome *Outcome) error {
 		r.logger.Warn("proposal failed", "index", index, "error", *outcome)
 	}
 	return nil
+}
+
+// appendProposals takes all that have arrived while the lock was held, so that they share one sync.
+func (r *Raft) appendProposals() {
+	var batch []*proposal
+	for range len(r.proposals) {
+		batch = append(batch, <-r.proposals)
+	}
+	if len(batch) == 0 || r.role != leader {
+		return
+	}
+
+	for _, p := range batch {
+		p.entry = Entry{Term: r.currentTerm, Command: p.command}
+		r.log = append(r.log, p.entry)
+		p.index = r.lastIndex()
+	}
+	r.persist()
+
+	for _, p := range batch {
+		if r.fault.affectsIndex(earlyAnswer, p.index) {
+			p.applied <- p.entry
+		} else {
+			r.waiting[p.index] = p.applied
+		}
+		r.logger.Info("proposed", "index", p.index, "term", p.entry.Term)
+	}
+	r.replicate()
 }
 
 // commit advances the commit index to index, and applies the entries up to it.

@@ -48,7 +48,7 @@ func sayDetailOfRun(g *model.Group) string {
 	var seen, audit string
 	switch {
 	case run.Outcome == model.StressPassed:
-		seen = JoinSentences(sayReadBack(run), sayLongestGap(run.Successes))
+		seen = JoinSentences(sayReadBack(run), sayRate(run), sayLongestGap(run.Successes))
 	case run.Witness != nil:
 		seen = sayCircumstances(run)
 	}
@@ -110,6 +110,14 @@ func sayReadBack(run *model.StressRun) string {
 		text += fmt.Sprintf(" All %s reads of overwritten keys were linearizable.", phrase.Count(run.CheckedReads))
 	}
 	return text
+}
+
+// sayRate returns nothing for a journal of an older release.
+func sayRate(run *model.StressRun) string {
+	if run.Rate < 1 {
+		return ""
+	}
+	return "Clients completed " + phrase.CountOf(int(run.Rate), "operation") + " a second."
 }
 
 // sayLongestGap returns the longest time in which no write succeeded, if there were two. successes are in the order of their ends.

@@ -70,7 +70,7 @@ const shortestWait = 500 * time.Millisecond
 func adviseOnNoWrites(run *model.StressRun, byHand string, quotesError bool) string {
 	switch {
 	case run.Acknowledged == 0 && len(run.Stopped) > 0:
-		return byHand + " If the cluster needs all nodes for its first start, omit late-start from --steps."
+		return byHand + " If the cluster needs all nodes for its first start, pass --skip late-start."
 	case run.Acknowledged == 0:
 		return byHand
 	case 0 < run.SlowestFailure && run.SlowestFailure < shortestWait:

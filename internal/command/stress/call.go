@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 const (
@@ -19,13 +20,15 @@ const (
 	noExit = -1
 )
 
-// A result is how a client's command ended.
+// A result is how a call ended.
 type result struct {
 	ok     bool // the write succeeded, or the read found it
 	code   int
 	values []int  // the $N of each value in its output
 	text   string // the start of its output, on one line
 	output string // text, with the variables and the exit status
+
+	isOfServer bool // see response
 }
 
 // A head keeps the first bytes that are written to it.
@@ -36,8 +39,39 @@ func (h *head) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// call runs a command for a node and an item, and kills it after limit.
-func (c *clients) call(command string, target *node, x item, limit time.Duration) result {
+// A response is what a client has got, by any of the three ways to make a call.
+type response struct {
+	code       int
+	status     string // as in "exit status 1" or "HTTP 503"
+	output     []byte
+	isOfServer bool // it has certainly come from a server; a shell command does not show that
+}
+
+// call makes a write or a read through a node, and gives it up after limit.
+func (c *clients) call(kind journal.Kind, target *node, x item, limit time.Duration) result {
+	isWrite := kind == journal.Wrote
+
+	var got response
+	switch requests := c.requests[kind]; {
+	case c.IsLasting:
+		got = c.callLasting(target, x, isWrite, limit)
+	case requests != nil:
+		got = c.callHTTP(requests[target.position-1].fill(c.workload, x), isWrite, limit)
+	default:
+		got = c.callShell(c.commandOf(kind), target, x, limit)
+	}
+	return c.newResult(got, target, x)
+}
+
+func (c *clients) newResult(got response, target *node, x item) result {
+	r := result{ok: got.code == 0, code: got.code, isOfServer: got.isOfServer, values: c.workload.findValues(got.output)}
+	r.text = strings.Join(strings.Fields(string(got.output[:min(len(got.output), mostQuoted)])), " ")
+	r.output = fmt.Sprintf("I=%d %s, %s: %s", target.position, c.label(x), got.status, cmp.Or(r.text, "no output"))
+	return r
+}
+
+// callShell runs a command, and kills it after limit.
+func (c *clients) callShell(command string, target *node, x item, limit time.Duration) response {
 	cmd := shellCommand(command, slices.Concat(c.Env, target.variables, c.workload.variables(x))...)
 	cmd.Dir = c.Origin.Folder
 
@@ -45,7 +79,7 @@ func (c *clients) call(command string, target *node, x item, limit time.Duration
 	g, err := c.siteOf(clientNamespace).startGroup(cmd, &output)
 	if err != nil {
 		c.abort(fmt.Errorf("start a client: %w", err))
-		return result{code: noExit}
+		return response{code: noExit}
 	}
 
 	code, status := noExit, "no exit within "+phrase.Duration(limit)
@@ -56,11 +90,7 @@ func (c *clients) call(command string, target *node, x item, limit time.Duration
 	case <-c.ctx.Done():
 	}
 	g.close()
-
-	r := result{ok: code == 0, code: code, values: c.workload.findValues(output)}
-	r.text = strings.Join(strings.Fields(string(output[:min(len(output), mostQuoted)])), " ")
-	r.output = fmt.Sprintf("I=%d %s, %s: %s", target.position, c.label(x), status, cmp.Or(r.text, "no output"))
-	return r
+	return response{code: code, status: status, output: output}
 }
 
 // label returns the variable by which the user's commands know a write.
@@ -102,5 +132,6 @@ const (
 var shellComplaint = regexp.MustCompile(`^/bin/sh: (?:(?:line )?\d+: )?\S+: (?:(?:command )?not found|Permission denied)`)
 
 func (r result) isUnrunnable() bool {
-	return r.code == notExecutable || r.code == notFound || !r.ok && shellComplaint.MatchString(r.text)
+	hasComplaint := !r.ok && !r.isOfServer && shellComplaint.MatchString(r.text)
+	return r.code == notExecutable || r.code == notFound || hasComplaint
 }

@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"errors"
 	"slices"
 	"time"
 
@@ -31,18 +32,36 @@ func (r *run) expectCatchUp() error {
 	if err := r.expectWrites(someWrites); err != nil {
 		return err
 	}
-	return r.expectOfAll("lags in the logs", func(time.Time) ([]*node, bool, error) {
-		err := r.observe()
-		ahead := filter(r.nodes, func(n *node) bool { return r.seen.progress[n].reached() > goal })
-		return r.listBehind(goal), len(r.seen.faulty) > 0 || includesFollower(len(ahead)), err
-	})
+
+	// A node may have missed thousands of writes. One that is slowly getting them is given more time.
+	const mostWaits = 4
+	for waits := 1; ; waits++ {
+		var halfway *observation
+		err := r.expectOfAll("lags in the logs", func(deadline time.Time) ([]*node, bool, error) {
+			err := r.observeUntil(deadline)
+			if time.Until(deadline) > r.Timeout/2 || halfway == nil {
+				halfway = r.seen
+			}
+			ahead := filter(r.nodes, func(n *node) bool { return r.seen.progress[n].reached() > goal })
+			return r.listBehind(goal), len(r.seen.faulty) > 0 || includesFollower(len(ahead)), err
+		})
+
+		isStuck := func(n *node) bool {
+			reached := r.seen.progress[n].reached()
+			return reached >= goal || reached <= halfway.progress[n].reached()
+		}
+		f, hasFailed := errors.AsType[*failure](err)
+		if !hasFailed || f.Outcome != model.StressBehind || waits == mostWaits || slices.ContainsFunc(r.listBehind(goal), isStuck) {
+			return err
+		}
+	}
 }
 
 // expectIdleCatchUp waits, while no client writes, until each node has the entry at goal, and finds an acknowledged write.
 func (r *run) expectIdleCatchUp(goal model.Index, w write) error {
 	if r.seen.showsMembers {
-		err := r.expectOfAll("lags in the logs while no client writes", func(time.Time) ([]*node, bool, error) {
-			err := r.observe()
+		err := r.expectOfAll("lags in the logs while no client writes", func(deadline time.Time) ([]*node, bool, error) {
+			err := r.observeUntil(deadline)
 			behind := filter(r.nodes, func(n *node) bool { return r.seen.progress[n].reached() < goal })
 			return behind, includesFollower(len(r.nodes) - len(behind)), err
 		})

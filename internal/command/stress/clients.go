@@ -3,7 +3,9 @@ package stress
 import (
 	"cmp"
 	"context"
+	"net/http"
 	"slices"
+	"sort"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -16,23 +18,20 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
-const (
-	mostWriters   = 6
-	writeInterval = 100 * time.Millisecond
+// mostErrors bounds the distinct errors that the journal quotes, in case each has a word of its own.
+const mostErrors = 200
 
-	// mostErrors bounds the distinct errors that the journal quotes, in case each has a word of its own.
-	mostErrors = 200
-)
-
-// A write is one run of the write command.
+// A write is one call that writes a new key.
 type write struct {
 	n            int
 	node         *node
 	began, ended time.Time // ended is zero while it runs
-	result
+	ok           bool
+	output       string // as in a result
+	isNearFault  bool
 }
 
-// clients run the user's commands.
+// clients make the user's calls.
 type clients struct {
 	*Options
 	ctx      context.Context
@@ -40,21 +39,63 @@ type clients struct {
 	nodes    []*node                 // all processes; those that turn out to be no members get no calls
 	journal  *journal.Writer
 	workload workload
+	pace     *pace
 	writers  atomic.Int32 // how many are to write now
 	numbered atomic.Int64 // the writes so far, including the puts of the registers
 	running  sync.WaitGroup
 	network  atomic.Pointer[network.Network] // for partitions; nil while commands run at home
 
+	requests map[journal.Kind][]request // by the node's position; nil for any other command
+	http     *http.Client
+	pool     clientPool
+
 	mu           sync.Mutex
-	writes       []write        // by $N
-	fastest      time.Duration  // of those that succeeded
+	writes       []write        // by their beginning
+	acks         []int          // the indexes of those that succeeded, by their end
+	fastest      time.Duration  // of those
+	lastFault    time.Time      // when one began or ended
+	nearUntil    int            // the length of acks up to which writes are near that
 	endings      map[ending]int // of failed calls, numbered from 1
 	hasSucceeded map[journal.Kind]bool
+	successes    int // of reads and writes
+}
+
+// newClients returns clients without nodes and a journal. They must be closed, once ctx has ended or no call runs.
+func newClients(ctx context.Context, o *Options, abort context.CancelCauseFunc) (c *clients, err error) {
+	c = &clients{Options: o, ctx: ctx, abort: abort, workload: newWorkload(time.Now()), requests: map[journal.Kind][]request{},
+		endings: map[ending]int{}, hasSucceeded: map[journal.Kind]bool{}}
+	c.http, c.pool.idle = c.newHTTPClient(), map[*node][]*lastingClient{}
+
+	for _, kind := range []journal.Kind{journal.Wrote, journal.ReadFrom} {
+		if c.requests[kind], err = o.listRequests(kind, o.ports); err != nil {
+			return nil, err
+		}
+	}
+
+	// Reads by a shell command could not keep up with fast writes.
+	c.pace = newPace(o.Rate, o.IsLasting || isRequest(o.Write) && (o.Read == "" || isRequest(o.Read)))
+	return c, nil
+}
+
+func (c *clients) close() {
+	c.running.Wait()
+	c.http.CloseIdleConnections()
+	c.pool.close()
+}
+
+// commandOf returns the command for journal.Wrote or journal.ReadFrom.
+func (o *Options) commandOf(kind journal.Kind) string {
+	if kind == journal.Wrote {
+		return o.Write
+	}
+	return o.Read
 }
 
 // flagOf returns the flag that has the command for writes or for reads.
 func (o *Options) flagOf(kind journal.Kind) string {
 	switch {
+	case o.IsLasting:
+		return "--client"
 	case kind == journal.Put, kind == journal.Wrote && o.HasKeys:
 		return "--put"
 	case kind == journal.Wrote:
@@ -77,7 +118,9 @@ func (c *clients) record(kind journal.Kind, target *node, x item, began time.Tim
 	if r.code != noExit {
 		record.Exit = &r.code
 	}
-	if !r.ok {
+	if r.ok {
+		c.successes++
+	} else {
 		record.Ending, record.Output = c.numberEnding(r)
 	}
 	c.journal.Add(record)
@@ -111,7 +154,7 @@ func (c *clients) read(target *node, n int, deadline time.Time) result {
 	}
 
 	began, x := time.Now(), c.workload.item(n)
-	r := c.call(c.Read, target, x, max(time.Until(deadline), c.grace()))
+	r := c.call(journal.ReadFrom, target, x, max(time.Until(deadline), c.grace()))
 	if c.HasKeys {
 		r.ok = r.ok && slices.Contains(r.values, n)
 	}
@@ -127,64 +170,40 @@ func (c *clients) beginWithin(target *node, limit time.Duration) <-chan result {
 	defer c.mu.Unlock()
 
 	i, x := len(c.writes), c.workload.item(c.takeNumber())
-	w := write{n: x.n, node: target, began: time.Now()}
+	w := write{n: x.n, node: target, began: time.Now(), isNearFault: target.isApart()}
 	c.writes = append(c.writes, w)
+	target.openWrites.Add(1)
 
 	done := make(chan result, 1)
 	c.running.Go(func() {
 		defer abort.ExitOnPanic()
-		w.result = c.call(c.Write, target, x, limit)
-		w.ended = time.Now()
-		c.record(journal.Wrote, target, x, w.began, w.result)
-
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.writes[i] = w
-		if took := w.ended.Sub(w.began); w.ok {
-			c.fastest = min(cmp.Or(c.fastest, took), took)
-		}
-		done <- w.result
+		r := c.call(journal.Wrote, target, x, limit)
+		c.record(journal.Wrote, target, x, w.began, r)
+		c.endWrite(i, r)
+		done <- r
 	})
 	return done
 }
 
+func (c *clients) endWrite(i int, r result) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	w := &c.writes[i]
+	w.ended, w.ok, w.output = time.Now(), r.ok, r.output
+	w.node.openWrites.Add(-1)
+	if !r.ok {
+		return
+	}
+
+	took := w.ended.Sub(w.began)
+	c.fastest = min(cmp.Or(c.fastest, took), took)
+	w.isNearFault = w.isNearFault || w.began.Before(c.lastFault) || len(c.acks) < c.nearUntil
+	c.acks = append(c.acks, i)
+}
+
 // takeNumber returns a new $N.
 func (c *clients) takeNumber() int { return c.workload.first + int(c.numbered.Add(1)) - 1 }
-
-// startWriters starts all writers, of which c.writers are active.
-func (c *clients) startWriters() {
-	for slot := range mostWriters {
-		c.running.Go(func() {
-			defer abort.ExitOnPanic()
-			for turn := slot; sleep(c.ctx, writeInterval); {
-				if slot < int(c.writers.Load()) && !c.try(c.nodes[turn%len(c.nodes)]) {
-					turn++
-				}
-			}
-		})
-	}
-}
-
-// useWriters sets how many writers are active, until restore is called.
-func (c *clients) useWriters(count int) (restore func()) {
-	before := c.writers.Swap(int32(count))
-	return func() { c.writers.Store(before) }
-}
-
-// try reports whether a write to a node succeeds promptly. A slow one keeps running while the writer turns to the next node, so that
-// a node that hangs holds up no writer, and a late acknowledgement still counts.
-func (c *clients) try(target *node) bool {
-	// A paused node gets one write, which it handles with outdated state when it resumes. A node that is cut off gets one at a time.
-	// Its success may be that of a redirect, or of a write that will be lost, so no writer stays with it.
-	isApart := target.isPaused.Load() || target.isCutOff.Load()
-	if isApart && len(c.list(func(w write) bool { return w.node == target && w.ended.IsZero() })) == 0 {
-		c.begin(target)
-	}
-	if isApart || !target.isUp.Load() || target.isOther.Load() {
-		return false
-	}
-	return c.probe(target, c.patience()).ok
-}
 
 // probe returns the result of a write, or noExit if that takes longer than wait. The write then keeps running.
 func (c *clients) probe(target *node, wait time.Duration) result {
@@ -206,17 +225,29 @@ func (c *clients) writeTime() time.Duration {
 // patience returns the time after which a write counts as slow.
 func (c *clients) patience() time.Duration { return time.Second + c.writeTime() }
 
-func (c *clients) list(keep func(write) bool) []write {
+func (c *clients) countAcknowledged() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return filter(c.writes, keep)
+	return len(c.acks)
 }
 
-func (c *clients) acknowledged() []write { return c.acknowledgedSince(time.Time{}) }
+func (c *clients) lastAcknowledged() (w write, ok bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	if len(c.acks) == 0 {
+		return write{}, false
+	}
+	return c.writes[c.acks[len(c.acks)-1]], true
+}
 
 // acknowledgedSince returns the writes that began after t and have succeeded.
 func (c *clients) acknowledgedSince(t time.Time) []write {
-	return c.list(func(w write) bool { return w.ok && w.began.After(t) })
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	first := sort.Search(len(c.writes), func(i int) bool { return c.writes[i].began.After(t) })
+	return filter(c.writes[first:], func(w write) bool { return w.ok })
 }
 
 // servedSince is acknowledgedSince without the writes through a node that is cut off.
@@ -226,13 +257,16 @@ func (c *clients) servedSince(t time.Time) []write {
 
 // describeFailures returns the last output of a write after t at each of some nodes, since only one of them is the leader's.
 func (c *clients) describeFailures(nodes []*node, t time.Time) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
 	var outputs []string
 	for _, n := range nodes {
-		if ended := c.list(func(w write) bool { return w.node == n && !w.ok && w.ended.After(t) }); len(ended) > 0 {
+		if ended := filter(c.writes, func(w write) bool { return w.node == n && !w.ok && w.ended.After(t) }); len(ended) > 0 {
 			outputs = append(outputs, ended[len(ended)-1].output)
 		}
 	}
-	return cmp.Or(strings.Join(outputs, "\n"), "no write command has exited")
+	return cmp.Or(strings.Join(outputs, "\n"), "no write has ended")
 }
 
 func numbersOf(writes []write) (numbers []int) {

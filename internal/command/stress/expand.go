@@ -40,13 +40,19 @@ func (o *Options) expandCommands(ports []int) (expanded []Command) {
 	return expanded
 }
 
-// expand replaces the variables and the arithmetic in a command. The last pair of a name in env counts.
-func expand(command string, env []string) string {
+// mapVariables returns the values of an environment. The last pair of a name counts.
+func mapVariables(env []string) map[string]string {
 	values := map[string]string{}
 	for _, pair := range env {
 		name, value, _ := strings.Cut(pair, "=")
 		values[name] = value
 	}
+	return values
+}
+
+// expand replaces the variables and the arithmetic in a command.
+func expand(command string, env []string) string {
+	values := mapVariables(env)
 
 	// The command itself may set a variable, so one that is unset is not empty.
 	valueOf := func(name, fallback string) string {

@@ -40,7 +40,7 @@ func (r *run) describeNoWrites(since time.Time, waited time.Duration) *failure {
 	}
 
 	f.Output = r.clients.describeFailures(filter(r.nodes, func(n *node) bool { return n.isRunning() && !n.isCutOff.Load() }), since)
-	if len(r.clients.acknowledged()) > 0 {
+	if r.clients.countAcknowledged() > 0 {
 		return f
 	}
 
@@ -109,6 +109,9 @@ func (r *run) checkNoneSucceeded(since time.Time, stopped []*node) error {
 
 // expectRecovery ends each step.
 func (r *run) expectRecovery(cover coverage) error {
+	// A node returns under the full load, but need not catch up under it.
+	r.clients.pace.easeAfter(r.grace() / 2)
+
 	since := time.Now()
 	if err := r.expectWrites(someWrites); err != nil {
 		return err
@@ -195,12 +198,26 @@ func nameProcesses(nodes []*node) string {
 
 // expectNoBreach audits the logs up to now. A line that refutes a breach may have been in its pipe, so a breach has to be found twice.
 func (r *run) expectNoBreach() error {
-	if err := r.observe(); err != nil || !r.seen.hasBreach {
+	if err := r.observe(); err != nil || !r.seen.hasBreach && !r.seen.needsAudit {
 		return err
 	}
+	return r.confirmBreach()
+}
 
+// auditAll is expectNoBreach for the end of a run. A breach may span more lines than any window has had.
+func (r *run) auditAll() error {
+	if !r.hasReadWindow {
+		return nil
+	}
+	if err := r.observeAll(); err != nil || !r.seen.hasBreach {
+		return err
+	}
+	return r.confirmBreach()
+}
+
+func (r *run) confirmBreach() error {
 	sleep(r.ctx, probeInterval)
-	if err := r.observe(); err != nil || !r.seen.hasBreach {
+	if err := r.observeAll(); err != nil || !r.seen.hasBreach {
 		return err
 	}
 	return fail(model.StressBreach, "The logs show a broken invariant.")

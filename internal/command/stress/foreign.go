@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
@@ -58,7 +57,11 @@ func (o *Options) readUnwritten(ctx context.Context, where *network.Network) ([]
 
 	moved := *o
 	moved.home = where
-	c := &clients{Options: &moved, ctx: ctx, abort: cancel, workload: newWorkload(time.Now())}
+	c, err := newClients(ctx, &moved, cancel)
+	if err != nil {
+		return nil, err
+	}
+	defer c.close()
 
 	var targets []*node
 	for i := range o.Procfile.Names {
@@ -66,15 +69,14 @@ func (o *Options) readUnwritten(ctx context.Context, where *network.Network) ([]
 	}
 
 	unused := c.workload.item(c.workload.unused(0))
-	results := mapInParallel(targets, func(n *node) result { return c.call(o.Read, n, unused, o.Timeout) })
+	results := mapInParallel(targets, func(n *node) result { return c.call(journal.ReadFrom, n, unused, o.Timeout) })
 	return results, context.Cause(ctx)
 }
 
 // These exit codes are those of curl and wget, with which most commands are written.
 const (
-	curlNoConnection = 7
-	curlHTTPError    = 22
-	wgetHTTPError    = 8
+	curlHTTPError = 22
+	wgetHTTPError = 8
 )
 
 var (
@@ -85,12 +87,19 @@ var (
 
 // hasReachedNothing reports whether a client has certainly got no response.
 func (r result) hasReachedNothing() bool {
+	if r.isOfServer {
+		return false
+	}
+
 	// The run itself reports a command that cannot be run.
 	return r.code == noExit || r.code == curlNoConnection || r.isUnrunnable() || saysNoConnection.MatchString(r.text)
 }
 
 // hasReachedServer reports whether a read has got a response. control is the same read without a network, or nil.
 func (o *Options) hasReachedServer(read result, control *result) bool {
+	if read.isOfServer && (control == nil || !control.isOfServer) {
+		return true
+	}
 	if read.hasReachedNothing() || control != nil && control.ending() == read.ending() {
 		return false
 	}

@@ -1,8 +1,11 @@
 package stress
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"io"
+	"net"
 	"os"
 	"os/exec"
 	"time"
@@ -38,6 +41,9 @@ const guardScript = `trap '' HUP INT TERM; read _; kill -s KILL 0`
 // drainTime is how long the output of a killed group may stay open. The kernel first frees the memory of its processes.
 const drainTime = 3 * time.Second
 
+// unbufferedPython is needed since Python buffers a piped output, which a kill would lose.
+const unbufferedPython = "PYTHONUNBUFFERED=1"
+
 func shellCommand(script string, env ...string) *exec.Cmd {
 	cmd := exec.Command("/bin/sh", "-c", script)
 	cmd.Env = append(os.Environ(), env...)
@@ -63,10 +69,17 @@ func (s site) start(cmd *exec.Cmd, groupID int) (network.Process, error) {
 	return network.Process{Wait: wait, Kill: func() { _ = cmd.Process.Kill() }}, cmd.Start() // a kill fails only after the exit
 }
 
+func (s site) dial(ctx context.Context, protocol, address string) (net.Conn, error) {
+	if s.network != nil {
+		return s.network.Dial(ctx, s.namespace, protocol, address)
+	}
+	return new(net.Dialer).DialContext(ctx, protocol, address)
+}
+
 // startGroup starts command on the host.
 func startGroup(command *exec.Cmd, w io.Writer) (*group, error) { return site{}.startGroup(command, w) }
 
-// startGroup starts command, and copies both of its outputs to w.
+// startGroup starts command, and copies its standard error to w. Its standard output goes there too, unless it has a file.
 func (s site) startGroup(command *exec.Cmd, w io.Writer) (*group, error) {
 	output, input, err := os.Pipe()
 	if err != nil {
@@ -83,7 +96,7 @@ func (s site) startGroup(command *exec.Cmd, w io.Writer) (*group, error) {
 		return nil, errors.Join(err, output.Close())
 	}
 
-	command.Stdout, command.Stderr = input, input
+	command.Stdout, command.Stderr = cmp.Or(command.Stdout, io.Writer(input)), input
 	if g.command, err = s.start(command, g.guard.Process.Pid); err != nil {
 		g.signal(sigKill)
 		_ = g.guard.Wait() // it reports the signal

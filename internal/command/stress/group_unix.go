@@ -13,7 +13,10 @@ const IsSupported = true
 
 // joinGroup makes cmd start in the process group id, or in a new one if id is 0.
 func joinGroup(cmd *exec.Cmd, id int) {
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: id}
+	if cmd.SysProcAttr == nil {
+		cmd.SysProcAttr = &syscall.SysProcAttr{}
+	}
+	cmd.SysProcAttr.Setpgid, cmd.SysProcAttr.Pgid = true, id
 }
 
 func signalGroup(id int, s signal) error {

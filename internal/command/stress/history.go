@@ -18,10 +18,17 @@ func (r *run) checkHistory(err error) error {
 		return err
 	}
 
+	// A step that passes checks its own operations and those of the step before. The end of the run checks all.
+	var since time.Duration
+	if err == nil && r.registers.isRunning() {
+		since = r.checkedAt[0]
+	}
+	r.checkedAt = [2]time.Duration{r.checkedAt[1], time.Since(r.registers.origin)}
+
 	var histories []*journal.History
 	for key := range registerCount {
 		h := &journal.History{Key: r.registers.workload.register(key), Origin: r.registers.origin}
-		for _, o := range r.registers.list(key) {
+		for _, o := range r.registers.listPart(key, since) {
 			h.Add(o.node.name, o.Operation)
 		}
 		histories = append(histories, h)
@@ -50,7 +57,7 @@ func (r *run) expectCheckedRead(since time.Time) error {
 	}
 
 	f := fail(model.StressUnreadable, "Linearizability was not checked: for %s, no get of an overwritten key returned a new value. "+
-		"--put must overwrite $K, and --get must print only its current value.", phrase.Duration(r.Timeout))
+		"A put must overwrite its key, and a get must give only the current value.", phrase.Duration(r.Timeout))
 
 	r.registers.historyMu.Lock()
 	defer r.registers.historyMu.Unlock()
@@ -69,6 +76,9 @@ func (r *run) readBeforeWrites(depose func() error) error {
 	defer r.registers.areReadsAlone.Store(false)
 
 	// The last commit must be too recent for the followers to have learned of it, so this does not wait for the writers to end.
+	if err := r.loadCluster(); err != nil {
+		return err
+	}
 	defer r.clients.useWriters(0)()
 	if err := depose(); err != nil {
 		return err

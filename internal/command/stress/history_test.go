@@ -45,7 +45,7 @@ func TestSlowCallsDoNotPileUp(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Second)
 	defer cancel()
 
-	g, n := &registers{clients: &clients{ctx: ctx, fastest: time.Nanosecond}}, &node{}
+	g, n := &registers{clients: &clients{ctx: ctx, pace: newPace(0, false), fastest: time.Nanosecond}}, &node{}
 	n.isUp.Store(true)
 
 	var calls atomic.Int32

@@ -50,7 +50,7 @@ func (r *run) examineMissing(x reading, readers []*node) (isSettled bool, err er
 
 	if lost := filter(t.window(), isLost); len(lost) > 0 {
 		// Where a sample of older writes shows a loss, the others are likely to have more.
-		isInSample := x.isSample && x.node.hasFound[lost[0].n]
+		isInSample := x.skipsNew || x.isSample && x.node.hasFound[lost[0].n]
 		return false, r.locateLoss(x.node, writesOf(lost), len(lost) < len(t.suspects) || isInSample, readers)
 	}
 	if t.hasLostControls(1) {

@@ -42,9 +42,9 @@ func (r *run) awaitAllVoters() (bool, error) {
 	// Any voter's first lines declare the others, or soon mention them.
 	_, err := r.poll(r.Timeout/3, probeInterval, func() (bool, error) {
 		err := r.observe()
-		return r.seen.hasAllVoters && r.seen.leader != nil || len(r.clients.acknowledged()) > 0, err
+		return r.seen.hasAllVoters && r.seen.leader != nil || r.clients.countAcknowledged() > 0, err
 	})
-	return r.seen.hasAllVoters && len(r.clients.acknowledged()) == 0, err
+	return r.seen.hasAllVoters && r.clients.countAcknowledged() == 0, err
 }
 
 // settleMembers leaves alone each process without a Raft line, if the last observation accounts for all voters without it.
@@ -96,6 +96,13 @@ func (r *run) listVoters() (voters []*node, isComplete bool) {
 
 // assignRoles returns the roles for each turn of a step. If the logs show no leader, each voter takes that role once.
 func (r *run) assignRoles() (turns []roles, err error) {
+	// A window does not show that a learner has become a voter.
+	if len(r.seen.nonVoters) > 0 && r.hasReadWindow {
+		if err := r.observeAll(); err != nil {
+			return nil, err
+		}
+	}
+
 	voters, isComplete := r.listVoters()
 	if !isComplete {
 		return nil, exit.Usagef("the logs show %s, of which the Procfile starts %d; the next step needs all of them, and at least %d "+

@@ -25,8 +25,9 @@ type node struct {
 	isUp, isPaused atomic.Bool
 	isOther        atomic.Bool // it is no member
 	isCutOff       atomic.Bool // from all other nodes
-	input          *os.File    // our end of its standard input
-	group          *group      // nil while it is down
+	openWrites     atomic.Int32
+	input          *os.File // our end of its standard input
+	group          *group   // nil while it is down
 	pausedAt       time.Time
 
 	hasEscaped  bool // a process of it has left its group
@@ -38,6 +39,10 @@ type node struct {
 
 	returnedAt int64        // the lines in its log when it was last started or resumed
 	hasFound   map[int]bool // the writes that were read back from it
+
+	// These are places in the order of the acknowledgements.
+	readUpTo int   // its readings have chosen among the writes before that
+	due      []int // chosen, and perhaps not found yet
 }
 
 func (r *run) newNode(i int, data string) (n *node, err error) {
@@ -65,9 +70,17 @@ func namesOf(nodes []*node) (names []string) {
 
 func (n *node) isRunning() bool { return n.isUp.Load() && !n.isPaused.Load() }
 
+func (n *node) isApart() bool { return n.isPaused.Load() || n.isCutOff.Load() }
+
+// recordFault adds the beginning or the end of a fault to the journal.
+func (r *run) recordFault(record journal.Record) {
+	r.journal.Add(record)
+	r.clients.noteFault()
+}
+
 // start starts nodes, and waits for their first lines.
 func (r *run) start(nodes ...*node) error {
-	r.journal.Add(journal.Record{Kind: journal.Started, Nodes: namesOf(nodes)})
+	r.recordFault(journal.Record{Kind: journal.Started, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		if err := r.launch(n); err != nil {
 			return err
@@ -84,7 +97,7 @@ func (r *run) start(nodes ...*node) error {
 	_, err := r.poll(r.Timeout, interval, func() (bool, error) {
 		isQuiet := !slices.ContainsFunc(r.nodes, func(n *node) bool { return n.log.size().lines > 0 })
 		isStarting := slices.ContainsFunc(nodes, func(n *node) bool { return n.log.size().lines == n.returnedAt })
-		if !isStarting || isQuiet && len(r.clients.acknowledged()) > 0 {
+		if !isStarting || isQuiet && r.clients.countAcknowledged() > 0 {
 			return true, nil
 		}
 		if !r.mayHaveOthers() {
@@ -99,8 +112,7 @@ func (r *run) start(nodes ...*node) error {
 }
 
 func (r *run) launch(n *node) error {
-	// Python buffers a piped output, which a kill would lose.
-	own := []string{"DATA=" + n.data, "PYTHONUNBUFFERED=1"}
+	own := []string{"DATA=" + n.data, unbufferedPython}
 	if r.TraceEnv != nil {
 		folder, err := r.makeTraceFolder(n)
 		if err != nil {
@@ -131,11 +143,11 @@ func (r *run) launch(n *node) error {
 
 // kill returns once no process of the nodes is left.
 func (r *run) kill(nodes ...*node) error {
-	if err := r.checkProcesses(); err != nil {
+	if err := cmp.Or(r.loadCluster(), r.checkProcesses()); err != nil {
 		return err
 	}
 
-	r.journal.Add(journal.Record{Kind: journal.Killed, Nodes: namesOf(nodes)})
+	r.recordFault(journal.Record{Kind: journal.Killed, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		n.isUp.Store(false)
 		n.group.signal(sigKill)
@@ -148,9 +160,26 @@ func (r *run) kill(nodes ...*node) error {
 	return err
 }
 
+// killAll kills the nodes and some other processes. Unlike kill, it accepts those that have exited.
+func (r *run) killAll(others ...*node) (err error) {
+	r.recordFault(journal.Record{Kind: journal.Killed, Nodes: namesOf(r.nodes)})
+	started := filter(slices.Concat(r.nodes, others), func(n *node) bool { return n.group != nil })
+	for _, n := range started {
+		n.group.signal(sigKill)
+	}
+	for _, n := range started {
+		err = cmp.Or(err, n.release(true))
+	}
+	return err
+}
+
 // pause returns once each process of the nodes is stopped.
 func (r *run) pause(nodes ...*node) error {
-	r.journal.Add(journal.Record{Kind: journal.Paused, Nodes: namesOf(nodes)})
+	if err := r.loadCluster(); err != nil {
+		return err
+	}
+
+	r.recordFault(journal.Record{Kind: journal.Paused, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		n.isPaused.Store(true)
 		n.pausedAt = time.Now()
@@ -172,7 +201,10 @@ func (r *run) resume(nodes ...*node) error {
 	if err != nil {
 		return err
 	}
+	return r.resumeNow(nodes...)
+}
 
+func (r *run) resumeNow(nodes ...*node) error {
 	// A leader that resumes handles these reads before it has heard of its successor.
 	if r.IsLinearizable {
 		r.registers.readAll(nodes...)
@@ -181,7 +213,7 @@ func (r *run) resume(nodes ...*node) error {
 		}
 	}
 
-	r.journal.Add(journal.Record{Kind: journal.Resumed, Nodes: namesOf(nodes)})
+	r.recordFault(journal.Record{Kind: journal.Resumed, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		n.returnedAt = n.log.size().lines
 		n.group.signal(sigCont)

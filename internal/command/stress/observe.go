@@ -17,9 +17,14 @@ import (
 
 // An observation is what the logs show so far.
 type observation struct {
-	hasBreach bool
-	rule      string // of the first breach
-	leader    *node  // nil if unknown
+	end mark
+
+	hasBreach  bool   // by the whole logs
+	rule       string // of the first breach
+	needsAudit bool   // a window has shown one since they were last read
+
+	leader       *node // nil if unknown
+	showsLeaders bool  // this or an earlier observation has had one
 
 	hasAllVoters bool // they are enough for a cluster, and each has written the log of a process
 
@@ -39,7 +44,10 @@ type observation struct {
 }
 
 // progress has the highest indexes that a node has logged since it returned.
-type progress struct{ stored, committed, applied model.Index }
+type progress struct {
+	since                      int64 // the node's returnedAt
+	stored, committed, applied model.Index
+}
 
 func (p progress) reached() model.Index { return max(p.stored, p.committed) }
 
@@ -47,9 +55,34 @@ type section struct{ *io.SectionReader }
 
 func (section) Close() error { return nil }
 
-// observe diagnoses the logs up to their present ends, and sets r.seen.
+// observe diagnoses the logs up to their present ends, and sets r.seen. It may read only a window; see window.go.
 func (r *run) observe() error {
-	seen := &observation{progress: map[*node]progress{}, hasRaftLine: map[*node]bool{}}
+	from := r.findWindow()
+	if err := r.observeFrom(from); err != nil || from == nil {
+		return err
+	}
+
+	// Many servers log their leader only when it changes.
+	isFaultInForce := slices.ContainsFunc(r.nodes, func(n *node) bool { return !n.isUp.Load() || n.isApart() })
+	if r.seen.leader == nil && r.seen.showsLeaders && !isFaultInForce {
+		return r.observeAll()
+	}
+	return nil
+}
+
+func (r *run) observeAll() error { return r.observeFrom(nil) }
+
+// observeUntil is observe for a wait that fails at a deadline.
+func (r *run) observeUntil(deadline time.Time) error {
+	if time.Until(deadline) < r.Timeout/2 {
+		return r.observeAll()
+	}
+	return r.observe()
+}
+
+func (r *run) observeFrom(from mark) error {
+	earlier := r.seen
+	seen := &observation{end: r.measureLogs(), progress: map[*node]progress{}, hasRaftLine: map[*node]bool{}}
 	r.seen = seen
 
 	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}
@@ -57,12 +90,13 @@ func (r *run) observe() error {
 	var traces []string
 	for _, n := range r.nodes {
 		traces = append(traces, journal.ListSegments(r.Dir, n.name)...)
-		size := n.log.size().bytes
+		size := seen.end[n].bytes - from[n].bytes
 		o.Held = append(o.Held, parser.Held{Name: n.log.file.Name(), Size: size, Written: time.Now(),
-			Open: func() io.ReadSeekCloser { return section{io.NewSectionReader(n.log.file, 0, size)} }})
+			Open: func() io.ReadSeekCloser { return section{io.NewSectionReader(n.log.file, from[n].bytes, size)} }})
 	}
 	o.Tap = func(source string, _ int, next func(*model.Event)) func(*model.Event) {
-		return journal.PreferTrace(source, seen.follow(r.writerOf(source), next))
+		n := r.writerOf(source)
+		return journal.PreferTrace(source, seen.follow(n, from[n].lines, next))
 	}
 
 	report, err := diagnose.Read(r.ctx, traces, o)
@@ -80,6 +114,12 @@ func (r *run) observe() error {
 	if len(report.Groups) == 1 && (report.Answer.Guess == nil || report.Groups[0].Accounts != nil) {
 		r.observeMembers(&report.Groups[0])
 	}
+
+	seen.showsLeaders = seen.leader != nil || earlier.showsLeaders
+	if from != nil {
+		seen.needsAudit, r.hasReadWindow = seen.hasBreach, true
+		seen.inherit(earlier)
+	}
 	return nil
 }
 
@@ -91,8 +131,9 @@ func (r *run) writerOf(source string) *node {
 	return nil
 }
 
-// follow returns a function that notes how far the events of n get, and passes them on. n may be nil.
-func (o *observation) follow(n *node, next func(*model.Event)) func(*model.Event) {
+// follow returns a function that notes how far the events of n get, and passes them on. n may be nil. skipped is how many
+// lines precede the window.
+func (o *observation) follow(n *node, skipped int64, next func(*model.Event)) func(*model.Event) {
 	var offered model.Index // by the last append or snapshot that it received
 	return func(e *model.Event) {
 		defer next(e)
@@ -107,11 +148,12 @@ func (o *observation) follow(n *node, next func(*model.Event)) func(*model.Event
 		if !slices.Contains([]model.Kind{model.SymptomSeen, model.Panicked, model.Garbled}, e.Kind) {
 			o.hasRaftLine[n] = true
 		}
-		if n == nil || e.Pos.Line <= n.returnedAt {
+		if n == nil || skipped+e.Pos.Line <= n.returnedAt {
 			return
 		}
 
 		p := o.progress[n]
+		p.since = n.returnedAt
 		switch isSent := e.Kind == model.Sent || e.Kind == model.HandedOver; {
 		case e.Kind == model.Committed:
 			p.committed = max(p.committed, e.Commit, e.Last)

@@ -16,35 +16,43 @@ import (
 // that has applied the marker has applied each write that was acknowledged before the marker began. loss.go judges those that it
 // does not find.
 
-// A coverage says how many of the writes that a node has found before it reads again: one in stride.
-type coverage func(*node) (stride int)
-
-// sample is the coverage after most steps.
-func (r *run) sample(*node) int {
-	const sampledWrites = 5
-	return len(r.clients.acknowledged())/sampledWrites + 1
-}
-
 // A reading is one pass over the writes, through one node.
 type reading struct {
 	node           *node
 	found, missing []write // found has at least the marker
 	isSample       bool    // it has skipped some writes
+	skipsNew       bool    // the node was never asked for some of those
 }
 
 // expectReads reads the acknowledged writes back from each node that finds one of those that began after since.
 func (r *run) expectReads(since time.Time, cover coverage) error {
-	ok, err := r.poll(r.Timeout, probeInterval, func() (bool, error) {
-		markers, err := r.findMarkers(since)
+	// A node may stop serving reads during a long reading, as when it loses its leadership. The others then get their time too.
+	const mostReadings = 3
+	var served []*node
+
+	for range mostReadings {
+		var markers map[*node]write
+		hasReader, err := r.poll(r.Timeout, probeInterval, func() (ok bool, err error) {
+			markers, err = r.findMarkers(since)
+			return len(markers) > 0, err
+		})
 		if err != nil {
-			return false, err
+			return err
 		}
-		return r.readFrom(markers, cover)
-	})
-	if ok || err != nil {
-		return err
+		if !hasReader {
+			return r.describeUnreadable(r.clients.acknowledgedSince(since)[0])
+		}
+
+		if isComplete, err := r.readFrom(markers, cover); isComplete || err != nil {
+			return err
+		}
+		served = filter(r.nodes, func(n *node) bool { return markers[n].ok || slices.Contains(served, n) })
 	}
-	return r.describeUnreadable(r.clients.acknowledgedSince(since)[0])
+
+	f := fail(model.StressUnreliable, "Reads through %s found recent writes, and stopped succeeding before the read-back ended, in each of %d "+
+		"attempts. That proves no loss.", phrase.List(namesOf(served)), mostReadings)
+	f.Nodes = namesOf(served)
+	return f
 }
 
 func (r *run) describeUnreadable(w write) *failure {
@@ -59,7 +67,8 @@ func (r *run) describeUnreadable(w write) *failure {
 
 	hasOtherOutput := !last.ok && last.code == 0
 	if r.HasKeys && hasOtherOutput && len(r.readBack) == 0 {
-		f.Summary += " No output of --get has had its value: if that is encoded, as in base64, decode it in the command."
+		f.Summary += " No output of " + r.flagOf(journal.ReadFrom) + " has had its value: if that is encoded, as in base64, " +
+			"decode it in the command."
 	}
 	return f
 }
@@ -158,14 +167,9 @@ func (r *run) readOnce(n *node, marker write, stride int) reading {
 	defer r.announce(r.Timeout, "reading writes back through %s", n.name)()
 	deadline := time.Now().Add(r.Timeout)
 
-	var due []write
-	earlier := r.clients.list(func(w write) bool { return w.ok && w.ended.Before(marker.began) })
-	for i, w := range slices.Backward(earlier) {
-		// Each node and each pass takes another share.
-		if (i+n.position+r.passes)%stride == 0 || !n.hasFound[w.n] {
-			due = append(due, w)
-		}
-	}
+	chosen := r.clients.selectWrites(n, marker.began, stride, n.position+r.passes)
+	due := chosen.writes
+	slices.Reverse(due)
 
 	results := mapInParallel(due, func(w write) *result {
 		if time.Now().After(deadline) {
@@ -175,9 +179,9 @@ func (r *run) readOnce(n *node, marker write, stride int) reading {
 	})
 
 	isCut := slices.Contains(results, nil)
-	n.hasUnreadWrites = isCut || n.hasUnreadWrites && stride > 1
+	n.hasUnreadWrites = isCut || n.hasUnreadWrites && stride != 1
 
-	x := reading{node: n, found: []write{marker}, isSample: len(due) < len(earlier) || isCut}
+	x := reading{node: n, found: []write{marker}, isSample: len(due) < chosen.earlier || isCut, skipsNew: chosen.skipsNew}
 	for i, result := range slices.Backward(results) {
 		switch {
 		case result == nil:

@@ -3,6 +3,7 @@ package stress
 import (
 	"math/rand/v2"
 	"slices"
+	"sort"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -29,14 +30,19 @@ type registers struct {
 
 	historyMu sync.Mutex
 	history   [registerCount][]operation
-	lastGet   string // the output of the newest that showed no value
+	puts      map[int]place // by their value
+	lastGet   string        // the output of the newest that showed no value
 	isStopped bool
 }
+
+// A place is that of an operation in the histories.
+type place struct{ key, index int }
 
 // An operation is a put, or a get that has shown the state of its key.
 type operation struct {
 	linear.Operation
-	node *node
+	node  *node
+	added time.Duration // to its history; not before it began
 }
 
 func (o operation) isAcknowledged() bool { return o.IsWrite && !o.IsOpen }
@@ -64,7 +70,7 @@ func (g *registers) repeat(n *node, call func(key int) (ok bool), isActive func(
 		defer abort.ExitOnPanic()
 		var slow []<-chan bool
 		for key, interval := n.position, writeInterval; sleep(g.ctx, interval); {
-			interval = writeInterval
+			interval = g.callInterval()
 			isServing := n.isRunning() && !n.isOther.Load() && g.writeTime() > 0
 			if !isServing || !isActive() {
 				continue
@@ -84,6 +90,15 @@ func (g *registers) repeat(n *node, call func(key int) (ok bool), isActive func(
 			}
 		}
 	})
+}
+
+// callInterval is the rest between two calls of a client. It leaves half of the rate to the writers.
+func (g *registers) callInterval() time.Duration {
+	interval := writeInterval
+	if g.pace.isFull() {
+		interval = writeTick
+	}
+	return max(interval, 2*time.Duration(len(g.nodes))*g.pace.spacing)
 }
 
 func (g *registers) beginCall(call func(key int) bool, key int) <-chan bool {
@@ -113,10 +128,11 @@ func (g *registers) put(n *node, key int) bool {
 	open := linear.Operation{IsWrite: true, Value: x.n, Began: began.Sub(g.origin), IsOpen: true}
 	g.historyMu.Lock()
 	i := len(g.history[key])
-	g.history[key] = append(g.history[key], operation{open, n})
+	g.history[key], g.puts[x.n] = append(g.history[key], operation{open, n, time.Since(g.origin)}), place{key, i}
 	g.historyMu.Unlock()
 
-	r := g.call(g.Write, n, x, g.Timeout)
+	g.pace.limiter.Reserve()
+	r := g.call(journal.Wrote, n, x, g.Timeout)
 
 	g.historyMu.Lock()
 	defer g.historyMu.Unlock()
@@ -129,7 +145,7 @@ func (g *registers) put(n *node, key int) bool {
 // beside the new one, and so show nothing.
 func (g *registers) get(n *node, key int, limit time.Duration) result {
 	x, began := item{g.workload.register(key), g.workload.unused(0)}, time.Now()
-	r := g.call(g.Read, n, x, limit)
+	r := g.call(journal.ReadFrom, n, x, limit)
 	ended := time.Now()
 
 	g.historyMu.Lock()
@@ -152,17 +168,13 @@ func (g *registers) get(n *node, key int, limit time.Duration) result {
 
 // wasPut and addGet need historyMu.
 func (g *registers) wasPut(key, value int) bool {
-	for _, o := range slices.Backward(g.history[key]) {
-		if o.IsWrite && o.Value == value {
-			return true
-		}
-	}
-	return false
+	at, ok := g.puts[value]
+	return ok && at.key == key
 }
 
 func (g *registers) addGet(n *node, key, value int, began, ended time.Time) {
 	get := linear.Operation{Value: value, Began: began.Sub(g.origin), Ended: ended.Sub(g.origin)}
-	g.history[key] = append(g.history[key], operation{get, n})
+	g.history[key] = append(g.history[key], operation{get, n, time.Since(g.origin)})
 }
 
 // isBlank reports whether a get has exited without any value, as that of a missing key does.
@@ -217,10 +229,32 @@ func (g *registers) stop() {
 	g.isStopped = true
 }
 
-func (g *registers) list(key int) []operation {
+func (g *registers) isRunning() bool {
 	g.historyMu.Lock()
 	defer g.historyMu.Unlock()
-	return slices.Clone(g.history[key])
+	return !g.isStopped
+}
+
+// listPart returns the operations on a key that were added after a time, and the earlier puts whose values they have read. Such a part
+// of a linearizable history is linearizable.
+func (g *registers) listPart(key int, since time.Duration) []operation {
+	g.historyMu.Lock()
+	defer g.historyMu.Unlock()
+
+	first := findAdded(g.history[key], since)
+	var earlier []int
+	for _, o := range g.history[key][first:] {
+		if at, ok := g.puts[o.Value]; ok && at.index < first {
+			earlier = append(earlier, at.index)
+		}
+	}
+	slices.Sort(earlier)
+
+	var part []operation
+	for _, i := range slices.Compact(earlier) {
+		part = append(part, g.history[key][i])
+	}
+	return append(part, g.history[key][first:]...)
 }
 
 // has reports whether an operation on a key matches.
@@ -237,13 +271,18 @@ func (g *registers) listSince(t time.Time) (recent []operation) {
 
 	since := t.Sub(g.origin)
 	for _, history := range g.history {
-		for _, o := range history {
+		for _, o := range history[findAdded(history, since):] {
 			if o.Began > since {
 				recent = append(recent, o)
 			}
 		}
 	}
 	return recent
+}
+
+// findAdded returns the index of the first operation that was added after a time.
+func findAdded(history []operation, since time.Duration) int {
+	return sort.Search(len(history), func(i int) bool { return history[i].added > since })
 }
 
 // countPuts counts those that began after t, and were acknowledged.

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -35,10 +36,14 @@ type Options struct {
 	UsesHostNetwork bool  // the run gets no network namespace of its own
 	SharedPorts     []int // are no node's, so they may be in use on the host
 
-	Write, Read, Setup, Build string // shell commands; only Write is required
-	HasKeys                   bool   // Write and Read are those of --put and --get
+	Write, Read  string // shell commands or requests; only Write is required
+	Setup, Build string // shell commands
+	HasKeys      bool   // Write and Read are those of --put and --get
+	IsLasting    bool   // both are the command of --client; needs HasKeys
+	Rate         int    // the most writes a second; 0 for DefaultRate
 
 	Steps   []Step
+	Skipped []string      // the names that --skip has removed from them
 	Lag     int           // the writes that a follower misses in long-lag
 	Timeout time.Duration // of each wait
 	Formats *parser.Described
@@ -56,12 +61,17 @@ type Options struct {
 	home      *network.Network // where nodes and clients run outside of partitions; nil for the host's network
 }
 
-// A Command is one of the user's shell commands, with its flag or its label in the Procfile.
+// A Command is one of the user's commands, with its flag or its label in the Procfile.
 type Command struct{ Name, Text string }
 
 const buildFlag = "--build"
 
 func (c Command) isOfProcess() bool { return strings.HasSuffix(c.Name, ":") }
+
+// IsRequest reports whether no shell runs the command.
+func (c Command) IsRequest() bool {
+	return slices.Contains([]string{"--put", "--get", "--write", "--read"}, c.Name) && isRequest(c.Text)
+}
 
 // ListCommands returns all that a run executes.
 func (o *Options) ListCommands() []Command {
@@ -71,7 +81,7 @@ func (o *Options) ListCommands() []Command {
 	}
 
 	list = append(list, Command{"--setup", o.Setup}, Command{o.flagOf(journal.Wrote), o.Write}, Command{o.flagOf(journal.ReadFrom), o.Read})
-	return filter(list, func(c Command) bool { return c.Text != "" })
+	return filter(slices.Compact(list), func(c Command) bool { return c.Text != "" })
 }
 
 // A run is the state of the goroutine that stages the steps.
@@ -91,7 +101,11 @@ type run struct {
 	areMembersSettled bool
 	isStarting        bool // processes were started, and the first step has not passed
 
-	seen       *observation // the newest
+	seen          *observation // the newest
+	marks         []mark       // the oldest first
+	hasReadWindow bool
+	checkedAt     [2]time.Duration // the last two checks of the registers' history, in its time
+
 	readBack   map[int]bool // by $N
 	passes     int          // over the writes, to read them back
 	usualCodes []int        // with which a write through each node ended after the last step
@@ -114,6 +128,9 @@ func fail(outcome model.StressOutcome, format string, args ...any) *failure {
 // Run runs the steps up to the first that fails, which is no error: the journal has the outcome. It leaves no process behind.
 // The end of ctx is an error only before that failure, and otherwise ends the shrinking.
 func Run(ctx context.Context, o Options) error {
+	if err := o.checkRequests(); err != nil {
+		return err
+	}
 	if err := o.build(ctx); err != nil {
 		return err
 	}
@@ -169,12 +186,14 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	}
 	r.nodes = r.processes
 
+	if r.clients, err = newClients(ctx, o, cancel); err != nil {
+		return summary{}, err
+	}
 	if r.journal, err = journal.Create(o.Dir, o.Procfile.Names, o.Origin); err != nil {
 		return summary{}, explainStorage(err)
 	}
-	r.clients = &clients{Options: o, ctx: ctx, abort: cancel, nodes: r.processes, journal: r.journal,
-		workload: newWorkload(began), endings: map[ending]int{}, hasSucceeded: map[journal.Kind]bool{}}
-	r.registers = &registers{clients: r.clients, origin: began}
+	r.clients.nodes, r.clients.journal = r.processes, r.journal
+	r.registers = &registers{clients: r.clients, origin: began, puts: map[int]place{}}
 	r.clients.startWriters()
 	if o.IsLinearizable {
 		r.registers.startClients()
@@ -188,7 +207,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	// A process that has escaped was never stopped, which voids the result.
 	err = cmp.Or(r.stopProcesses(err), err)
 	cancel(nil)
-	r.clients.running.Wait()
+	r.clients.close()
 	if r.network != nil {
 		r.network.Close()
 	}
@@ -231,9 +250,8 @@ func (r *run) runSteps() error {
 			err = r.blameNamespaces(err)
 		}
 
-		// The journal must not count a read that the last check has not seen.
-		if i == len(r.Steps)-1 {
-			r.registers.stop()
+		if i == len(r.Steps)-1 && err == nil {
+			err = r.finishChecks()
 		}
 		if err := r.concludeStep(s, began, err); err != nil {
 			return err
@@ -246,7 +264,19 @@ func (r *run) runSteps() error {
 			}
 		}
 	}
+
+	if r.registers.isRunning() { // the last step was skipped
+		return r.checkHistory(r.finishChecks())
+	}
 	return nil
+}
+
+// finishChecks follows the last step.
+func (r *run) finishChecks() error {
+	// The journal must not count a read that the last check has not seen.
+	r.registers.stop()
+	r.clients.useWriters(0)
+	return r.auditAll()
 }
 
 // concludeStep reports and records how a step has ended, and returns its error.
@@ -294,10 +324,11 @@ func (r *run) runStep(s Step) error {
 		}
 		r.journal.Add(journal.Record{Kind: journal.StepBegan, Step: s.Name, Lines: lines})
 
+		r.clients.pace.restoreLoad()
 		if err := s.stage(r, turn); err != nil {
 			return err
 		}
-		if err := r.expectRecovery(r.sample); err != nil {
+		if err := r.expectRecovery(sample); err != nil {
 			return err
 		}
 	}
@@ -323,6 +354,7 @@ func (r *run) describeEnd(err error, data string) (journal.Record, error) {
 		end.Outcome = model.StressUnfinished
 	default:
 		end.Outcome, end.Untested = model.StressPassed, r.listUntested()
+		end.Rate = math.Round(10*float64(r.clients.successes)/time.Since(r.registers.origin).Seconds()) / 10
 	}
 
 	end.Kind, end.ReadBack = journal.Ended, len(r.readBack)

@@ -11,7 +11,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
-	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -165,6 +164,11 @@ func (r *run) enterNamespaces() error {
 	fmt.Fprintln(r.Progress, "Restarting each node in a network namespace of its own")
 	others := filter(r.processes, func(n *node) bool { return n.isOther.Load() && !isClosed(n.group.exited) })
 	began := time.Now()
+	r.clients.pace.restoreLoad()
+	if err := r.loadCluster(); err != nil {
+		return err
+	}
+
 	err := r.blameNamespaces(r.moveTo(r.network, others))
 	if err == nil {
 		return r.checkTraffic()
@@ -183,16 +187,7 @@ func (r *run) enterNamespaces() error {
 func (r *run) moveTo(site *network.Network, others []*node) error {
 	restart := allRestart
 	restart.stage = func(r *run, _ roles) (err error) {
-		// Unlike kill, this accepts processes that have exited.
-		r.journal.Add(journal.Record{Kind: journal.Killed, Nodes: namesOf(r.nodes)})
-		started := filter(slices.Concat(r.nodes, others), func(n *node) bool { return n.group != nil })
-		for _, n := range started {
-			n.group.signal(sigKill)
-		}
-		for _, n := range started {
-			err = cmp.Or(err, n.release(true))
-		}
-
+		err = r.killAll(others...)
 		r.clients.network.Store(site)
 		for _, n := range others {
 			err = cmp.Or(err, r.launch(n))

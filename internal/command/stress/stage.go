@@ -28,11 +28,22 @@ func (r *run) bringBack(back action, n *node) error {
 	return back(r, n)
 }
 
-func writeWith(writers int) func(*run, roles) error {
-	return func(r *run, _ roles) error {
-		defer r.clients.useWriters(writers)()
-		return r.expectWrites(2 * someWrites * writers)
+func (r *run) stageSteady(roles) error { return r.writeWith(1) }
+
+func (r *run) stageConcurrent(roles) error { return r.writeWith(r.clients.pace.allWriters()) }
+
+func (r *run) writeWith(writers int) error {
+	defer r.clients.useWriters(writers)()
+	return r.keepWriting(2 * someWrites * min(writers, mostWriters))
+}
+
+// keepWriting expects some writes. Fast clients need only milliseconds for those, so they go on for a while.
+func (r *run) keepWriting(count int) error {
+	until := time.Now().Add(r.grace())
+	if err := r.expectWrites(count); err != nil || !r.clients.pace.isFast {
+		return err
 	}
+	return r.linger(time.Until(until))
 }
 
 func stopOne(choose func(roles) *node, stop, back action) func(*run, roles) error {
@@ -62,7 +73,43 @@ func stopMajority(stop, back action) func(*run, roles) error {
 	}
 }
 
+// stageStaleLeader has the old leader return twice. Its successor's first append matches its log up to the stale entries. After a second
+// election, the first append lies beyond them, and is rejected.
 func (r *run) stageStaleLeader(x roles) error {
+	if err := r.strandLeader(x); err != nil {
+		return err
+	}
+	if err := r.start(x.leader); err != nil {
+		return err
+	}
+	if err := r.expectRecovery(sample); err != nil {
+		return err
+	}
+
+	// If the logs show no leader, each voter has that role in one turn.
+	turns, err := r.assignRoles()
+	if err != nil {
+		return err
+	}
+	if len(turns) == 1 {
+		x = turns[0]
+	}
+
+	r.clients.pace.restoreLoad()
+	if err := r.strandLeader(x); err != nil {
+		return err
+	}
+	if err := r.kill(x.followers...); err != nil {
+		return err
+	}
+	if err := r.start(x.followers...); err != nil {
+		return err
+	}
+	return r.bringBack((*run).start, x.leader)
+}
+
+// strandLeader leaves the leader down with entries that no other node has, and the others committing without it.
+func (r *run) strandLeader(x roles) error {
 	if err := r.kill(x.followers...); err != nil {
 		return err
 	}
@@ -71,7 +118,16 @@ func (r *run) stageStaleLeader(x roles) error {
 	if err := r.expectNoWrites(x.leader, min(r.Timeout, 3*time.Second)); err != nil {
 		return err
 	}
-	return r.replaceLeader(x.leader, x.followers...)
+	if err := r.kill(x.leader); err != nil {
+		return err
+	}
+
+	// A long lag would be mended by a snapshot, which hides the conflict, or by one index for each heartbeat, which takes minutes.
+	r.clients.pace.easeAfter(0)
+	if err := r.start(x.followers...); err != nil {
+		return err
+	}
+	return r.expectWrites(someWrites)
 }
 
 // stageDeposedLeader has the next leader replace entries whose clients still wait for the old one. That must not acknowledge them.
@@ -113,25 +169,37 @@ func (r *run) stageDeposedLeader(x roles) error {
 	return err
 }
 
+// stageLaggingVoter lets a voter that lacks committed entries campaign first. It runs alone until its term is ahead, so that the others
+// have to answer its request before one of their own can succeed.
 func (r *run) stageLaggingVoter(x roles) error {
-	if err := r.kill(x.followers[0]); err != nil {
+	lagging, complete := x.followers[0], x.followers[1:]
+	if err := r.kill(lagging); err != nil {
 		return err
 	}
+
+	// The next leader may find the end of its log by one index for each heartbeat, and nothing commits until then.
+	r.clients.pace.easeAfter(0)
 	if err := r.expectWrites(someWrites); err != nil {
 		return err
 	}
-	return r.replaceLeader(x.leader, x.followers[0])
-}
+	if err := r.kill(append([]*node{x.leader}, complete...)...); err != nil {
+		return err
+	}
 
-// replaceLeader kills the leader and starts the nodes that are down. The old leader returns once writes succeed without it.
-func (r *run) replaceLeader(leader *node, down ...*node) error {
-	if err := r.kill(leader); err != nil {
+	if err := r.start(lagging); err != nil {
 		return err
 	}
-	if err := r.start(down...); err != nil {
+	done := r.announce(r.leastPause(), "letting %s campaign alone", lagging.name)
+	err := r.linger(r.leastPause())
+	done()
+	if err != nil {
 		return err
 	}
-	return r.bringBack((*run).start, leader)
+
+	if err := r.start(complete...); err != nil {
+		return err
+	}
+	return r.bringBack((*run).start, x.leader)
 }
 
 func (r *run) stageIdle(x roles) error {
@@ -168,7 +236,7 @@ func (r *run) stageLongLag(x roles) error {
 		return err
 	}
 
-	restore := r.clients.useWriters(mostWriters)
+	restore := r.clients.useWriters(r.clients.pace.allWriters())
 	err := r.expectWrites(r.Lag)
 	restore()
 	if err != nil {

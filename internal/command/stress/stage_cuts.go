@@ -80,10 +80,13 @@ func (r *run) cut(kind model.StressFaultKind, nodes, peers []*node) error {
 		}
 	}
 
+	if err := r.loadCluster(); err != nil {
+		return err
+	}
 	if err := r.network.Impair(links, state); err != nil {
 		return err
 	}
-	r.journal.Add(journal.Record{Kind: journal.Cut, Links: kind, Nodes: namesOf(nodes), Peers: namesOf(peers)})
+	r.recordFault(journal.Record{Kind: journal.Cut, Links: kind, Nodes: namesOf(nodes), Peers: namesOf(peers)})
 	return nil
 }
 
@@ -96,7 +99,7 @@ func (r *run) heal(since time.Time) error {
 		return err
 	}
 
-	r.journal.Add(journal.Record{Kind: journal.Healed})
+	r.recordFault(journal.Record{Kind: journal.Healed})
 	for _, n := range r.nodes {
 		n.isCutOff.Store(false)
 	}

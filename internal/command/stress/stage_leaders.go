@@ -42,7 +42,7 @@ func (r *run) stageEachLeader(roles) error {
 		if isUnread(n) {
 			return 1
 		}
-		return r.sample(n)
+		return sample(n)
 	})
 }
 
@@ -55,12 +55,13 @@ func (r *run) coverLeader(n *node) int {
 		n.hasLed = true
 		return 1
 	}
-	return r.sample(n)
+	return sample(n)
 }
 
 // depose pauses a node, and reports whether writes succeed without it. If they do not, this step does not fail: leader-pause tests
 // that, and the user may have left it out.
 func (r *run) depose(n *node) (bool, error) {
+	r.clients.pace.restoreLoad()
 	if err := r.pause(n); err != nil {
 		return false, err
 	}
@@ -76,5 +77,5 @@ func (r *run) depose(n *node) (bool, error) {
 	if !ok {
 		r.untested = append(r.untested, "further leaders (no write succeeded while "+n.name+" was paused)")
 	}
-	return ok, r.resume(n)
+	return ok, r.resumeNow(n) // the election is over, or will not come
 }

@@ -7,11 +7,12 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 )
 
 func (r *run) startAll(roles) error {
 	if r.Setup == "" {
-		r.clients.writers.Store(1)
+		r.clients.beginWriting()
 	}
 	if err := r.start(r.nodes...); err != nil {
 		return err
@@ -21,7 +22,7 @@ func (r *run) startAll(roles) error {
 		if err := r.runSetup(); err != nil {
 			return err
 		}
-		r.clients.writers.Store(1)
+		r.clients.beginWriting()
 	}
 	return r.timeElection(nil)
 }
@@ -33,10 +34,16 @@ func (r *run) runSetup() error {
 
 	defer r.announce(r.Timeout, "waiting for --setup")()
 	unused := r.clients.workload.item(r.clients.workload.unused(unusedCount - 1))
-	if result := r.clients.call(r.Setup, r.nodes[0], unused, r.Timeout); !result.ok {
-		return exit.Usagef("--setup failed: %q (hint: it runs once, so let it retry until the nodes are ready)", secrets.Hide(result.output))
+	result := r.clients.newResult(r.clients.callShell(r.Setup, r.nodes[0], unused, r.Timeout), r.nodes[0], unused)
+	if result.ok {
+		return nil
 	}
-	return nil
+
+	// A node that has crashed meanwhile is the likelier reason. Its connections close before its exit is known.
+	if err := r.linger(probeInterval); err != nil {
+		return err
+	}
+	return exit.Usagef("--setup failed: %q (hint: it runs once, so let it retry until the nodes are ready)", secrets.Hide(result.output))
 }
 
 // awaitReadiness waits for a leader, and for Raft to start on each node: a join needs both. The wait is short and cannot fail, since
@@ -63,7 +70,7 @@ func (r *run) startLate(x roles) error {
 	}
 
 	early, last := r.nodes[:len(r.nodes)-1], r.nodes[len(r.nodes)-1]
-	r.clients.writers.Store(1)
+	r.clients.beginWriting()
 	if err := r.start(early...); err != nil {
 		return err
 	}
@@ -81,7 +88,26 @@ func (r *run) startLate(x roles) error {
 		return r.timeElection(nil)
 	}
 
-	if err := r.timeElection(nil); err != nil {
+	// Some servers form their cluster only once they have seen all members. The later steps show whether a majority is enough then.
+	limit := r.Timeout / 2
+	done := r.announce(limit, "waiting for a write to succeed without %s", last.name)
+	since := time.Now()
+	hasFormed, err := r.await(limit, func() bool { return r.clients.countAcknowledged() > 0 })
+	done()
+	if err != nil {
+		return err
+	}
+
+	if !hasFormed {
+		r.untested = append(r.untested, "a late start (no write succeeded in "+phrase.Duration(limit)+" without "+last.name+")")
+		if err := r.start(last); err != nil {
+			return err
+		}
+		return r.timeElection(nil)
+	}
+
+	r.longestOutage = time.Since(since)
+	if err := r.expectWrites(someWrites); err != nil {
 		return err
 	}
 	return r.start(last)

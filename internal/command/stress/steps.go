@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -50,18 +51,18 @@ func AllSteps() []Step {
 
 	return []Step{
 		{Name: "late-start", Does: "starts the last node after some writes", isFirst: true, stage: (*run).startLate},
-		{Name: "steady", Does: "runs one writer", stage: writeWith(1)},
-		{Name: "concurrent", Does: "runs six writers", stage: writeWith(mostWriters)},
+		{Name: "steady", Does: "runs one writer", stage: (*run).stageSteady},
+		{Name: "concurrent", Does: "runs all writers", stage: (*run).stageConcurrent},
 		{Name: "follower-restart", Does: "kills a follower, writes, and starts it", needsLeader: true, stage: stopOne(follower, kill, start)},
 		{Name: "leader-restart", Does: "kills the leader, writes, and starts it", needsLeader: true, stage: (*run).restartLeader},
 		{Name: "follower-pause", Does: "pauses a follower, writes, and resumes it", needsLeader: true, stage: stopOne(follower, pause, resume)},
 		{Name: "leader-pause", Does: "pauses the leader, writes, and resumes it", needsLeader: true, stage: stopOne(leader, pause, resume)},
 		{Name: "majority-pause", Does: "pauses a majority; no write may succeed", needsLeader: true, stage: stopMajority(pause, resume)},
 		{Name: "majority-restart", Does: "kills a majority; no write may succeed", needsLeader: true, stage: stopMajority(kill, start)},
-		{Name: "stale-leader", Does: "restarts a leader with entries that the next one lacks", needsLeader: true, stage: (*run).stageStaleLeader},
+		{Name: "stale-leader", Does: "restarts a leader with entries that its successors lack", needsLeader: true, stage: (*run).stageStaleLeader},
 		{Name: "deposed-leader", Does: "resumes such a leader, whose clients still wait", needsLeader: true,
 			stage: (*run).stageDeposedLeader},
-		{Name: "lagging-voter", Does: "kills the leader while a voter lacks entries", needsLeader: true, stage: (*run).stageLaggingVoter},
+		{Name: "lagging-voter", Does: "lets a voter that lacks entries campaign first", needsLeader: true, stage: (*run).stageLaggingVoter},
 		{Name: "idle", Does: "restarts a follower, which must catch up without writes", needsLeader: true, stage: (*run).stageIdle},
 		{Name: "long-lag", Does: "keeps a follower down for --lag writes", needsLeader: true, stage: (*run).stageLongLag},
 		allRestart,
@@ -135,9 +136,28 @@ func chosen(how choice, steps []Step) []Step {
 	return steps
 }
 
-// DrawSteps replaces each [Random] in steps, and reports whether there was one. A seed gives the same steps on each machine.
-func DrawSteps(steps []Step, seed uint64) (hasDrawn bool) {
-	pool := chosen(byDraw, filter(slices.Concat(AllSteps(), ExtraSteps()), func(s Step) bool { return !s.isFirst }))
+// SkipSteps returns a list without the steps of some names.
+func SkipSteps(steps []Step, skipped []string) ([]Step, error) {
+	known := slices.Concat(AllSteps(), ExtraSteps(), []Step{EachLeader})
+	for _, name := range skipped {
+		if !slices.ContainsFunc(known, func(s Step) bool { return s.Name == name }) {
+			return nil, fmt.Errorf("unknown step %q (hint: raftdiag stress --help lists them)", name)
+		}
+	}
+	if len(listDrawable(skipped)) == 0 && slices.ContainsFunc(steps, func(s Step) bool { return s.Name == Random.Name }) {
+		return nil, errors.New("no step is left for random")
+	}
+	return withStart(filter(steps, func(s Step) bool { return !slices.Contains(skipped, s.Name) })), nil
+}
+
+func listDrawable(skipped []string) []Step {
+	return filter(slices.Concat(AllSteps(), ExtraSteps()), func(s Step) bool { return !s.isFirst && !slices.Contains(skipped, s.Name) })
+}
+
+// DrawSteps replaces each [Random] in steps by one that is not skipped, and reports whether there was one.
+// A seed gives the same steps on each machine.
+func DrawSteps(steps []Step, seed uint64, skipped ...string) (hasDrawn bool) {
+	pool := chosen(byDraw, listDrawable(skipped))
 	source := rand.NewPCG(seed, seed)
 	for i, s := range steps {
 		if s.Name == Random.Name {

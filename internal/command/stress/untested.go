@@ -24,11 +24,14 @@ func (r *run) listUntested() []string {
 	}
 
 	omitted := filter(AllSteps(), func(s Step) bool {
-		isListed := s.cutsLinks && !hasCut
+		isListed := s.cutsLinks && !hasCut || slices.Contains(r.Skipped, s.Name)
 		return !isListed && !slices.ContainsFunc(r.begun, func(ran Step) bool { return ran.Name == s.Name })
 	})
 	if len(omitted) > 0 {
 		list = append(list, phrase.CountOf(len(omitted), "step")+" that --steps omits")
+	}
+	if len(r.Skipped) > 0 {
+		list = append(list, phrase.List(r.Skipped)+" (--skip)")
 	}
 	if !r.seen.showsSnapshot {
 		list = append(list, "snapshots (no transfer was recognised in the logs)")
@@ -50,9 +53,9 @@ func (r *run) listUntestedReads() (list []string) {
 	}
 
 	voters, _ := r.listVoters()
-	switch followers := filter(voters, func(n *node) bool { return !n.hasLed }); len(followers) {
-	case 0:
-	case len(voters):
+	switch followers := filter(voters, func(n *node) bool { return !n.hasLed }); {
+	case len(followers) == 0, slices.Contains(r.Skipped, EachLeader.Name):
+	case len(followers) == len(voters):
 		list = append(list, "reads under each leader (the logs show none)")
 	default:
 		list = append(list, "the final reads under "+phrase.Or(namesOf(followers))+" as the leader")

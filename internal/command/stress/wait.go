@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
@@ -23,6 +24,7 @@ func (o *Options) grace() time.Duration { return journal.Grace(o.Timeout) }
 // poll reports whether a condition comes to hold within limit. It returns an error if the run is interrupted or a node exits.
 func (r *run) poll(limit, interval time.Duration, holds func() (bool, error)) (bool, error) {
 	for deadline := time.Now().Add(limit); ; sleep(r.ctx, interval) {
+		r.markLogs()
 		ok, err := holds()
 		if err := cmp.Or(context.Cause(r.ctx), r.checkProcesses(), err); err != nil {
 			return false, err
@@ -64,6 +66,10 @@ func (r *run) announce(limit time.Duration, format string, args ...any) (done fu
 
 // sleep reports whether d has passed before ctx ended.
 func sleep(ctx context.Context, d time.Duration) bool {
+	if d <= 0 {
+		return ctx.Err() == nil
+	}
+
 	select {
 	case <-time.After(d):
 		return true
@@ -75,15 +81,15 @@ func sleep(ctx context.Context, d time.Duration) bool {
 // mapInParallel returns the result of do for each item. It runs as many calls at once as there are writers at most.
 func mapInParallel[T, R any](items []T, do func(T) R) []R {
 	results := make([]R, len(items))
-	slots := make(chan struct{}, mostWriters)
 
+	var next atomic.Int64
 	var calls sync.WaitGroup
-	for i, item := range items {
-		slots <- struct{}{}
+	for range min(mostWriters, len(items)) {
 		calls.Go(func() {
 			defer abort.ExitOnPanic()
-			results[i] = do(item)
-			<-slots
+			for i := int(next.Add(1)) - 1; i < len(items); i = int(next.Add(1)) - 1 {
+				results[i] = do(items[i])
+			}
 		})
 	}
 	calls.Wait()

@@ -83,7 +83,7 @@ type Record struct {
 	Key   string    `json:"key,omitempty"`
 	Since time.Time `json:"since,omitzero"`
 	OK    bool      `json:"ok,omitempty"`
-	Exit  *int      `json:"exit,omitempty"`  // nil if the client did not exit by itself
+	Exit  *int      `json:"exit,omitempty"`  // nil if the call was given up; see docs/STRESS.md for a request and --client
 	Fault string    `json:"fault,omitempty"` // in force when it ended, such as "killed a, paused b"
 
 	// Ending is the same for the calls of a run that have failed with the same exit code and error. It counts from 1.
@@ -96,6 +96,7 @@ type Record struct {
 	Writes   []int               `json:"writes,omitempty"`  // the $N of those that failed the step
 	Lacking  string              `json:"lacking,omitempty"` // the node that does not find them, while another does
 	ReadBack int                 `json:"read_back,omitempty"`
+	Rate     float64             `json:"rate,omitempty"` // of the reads and writes that succeeded, for each second of a run that passed
 	Untested []string            `json:"untested,omitempty"`
 	Data     *model.StressData   `json:"data,omitempty"`
 

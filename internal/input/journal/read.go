@@ -159,7 +159,7 @@ func (j *Journal) setOutcome(r Record, line int64) {
 	run := &j.Run
 	run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, max(run.ReadBack, r.ReadBack)
 	run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
-	run.Failing = r.Nodes
+	run.Failing, run.Rate = r.Nodes, r.Rate
 	if r.Outcome == model.StressLost {
 		run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
 	}

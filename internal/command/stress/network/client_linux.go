@@ -22,6 +22,10 @@ type request struct {
 	Namespace, Group int // of a command
 	Path, Dir        string
 	Args, Env        []string
+	Attributes       syscall.SysProcAttr
+	HasInput         bool // its files are both outputs, that input, and further ones
+
+	Family, Type int // of a socket
 
 	Links      []Link
 	Impairment Impairment
@@ -39,6 +43,7 @@ const (
 	impair
 	heal
 	count
+	createSocket
 )
 
 // A command gets a second response when it ends, and is killed if its socket is closed before that.
@@ -65,7 +70,7 @@ func OpenPlain() (*Network, error) { return open(request{Action: createPlain}) }
 
 func open(creation request) (n *Network, err error) {
 	creation.Addresses = ListOwnAddresses()
-	for _, attributes := range listPrivileges() {
+	for _, attributes := range ListPrivileges() {
 		if n, err = openWith(attributes, creation); err == nil {
 			break
 		}
@@ -74,7 +79,7 @@ func open(creation request) (n *Network, err error) {
 }
 
 func openWith(attributes *syscall.SysProcAttr, creation request) (*Network, error) {
-	control, far, err := newSocketPair(unix.SOCK_SEQPACKET)
+	control, far, err := NewSocketPair(unix.SOCK_SEQPACKET)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +109,8 @@ func openWith(attributes *syscall.SysProcAttr, creation request) (*Network, erro
 	return n, nil
 }
 
-func newSocketPair(kind int) (near *net.UnixConn, far *os.File, err error) {
+// NewSocketPair returns the two ends of a Unix socket of a kind such as SOCK_STREAM. The far one is for another process.
+func NewSocketPair(kind int) (near *net.UnixConn, far *os.File, err error) {
 	pair, err := unix.Socketpair(unix.AF_UNIX, kind|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return nil, nil, os.NewSyscallError("socketpair", err)
@@ -137,7 +143,7 @@ type call struct {
 }
 
 func (n *Network) send(q request, files ...*os.File) (*call, error) {
-	conn, far, err := newSocketPair(unix.SOCK_STREAM)
+	conn, far, err := NewSocketPair(unix.SOCK_STREAM)
 	if err != nil {
 		return nil, err
 	}
@@ -178,16 +184,21 @@ func (n *Network) ask(q request) (response, error) {
 	return c.receive()
 }
 
-// Start starts cmd in a namespace and a process group, or in a new group for 0. Both of its outputs go to cmd.Stdout. That must be
-// a file, and so must cmd.Stdin unless it is nil.
+// Start starts cmd in a namespace and a process group, or in a new group for 0. cmd.Stdout must be a file, and so must
+// cmd.Stdin and cmd.Stderr unless they are nil. Without the latter, both outputs go to cmd.Stdout. It may have one extra file.
 func (n *Network) Start(namespace int, cmd *exec.Cmd, group int) (Process, error) {
-	files := []*os.File{cmd.Stdout.(*os.File)}
+	files := []*os.File{cmd.Stdout.(*os.File), cmp.Or(cmd.Stderr, cmd.Stdout).(*os.File)}
 	if cmd.Stdin != nil {
 		files = append(files, cmd.Stdin.(*os.File))
 	}
 
 	q := request{Action: start, Namespace: namespace, Group: group, Path: cmd.Path, Dir: cmd.Dir, Args: cmd.Args, Env: cmd.Environ()}
-	c, err := n.send(q, files...)
+	q.HasInput = cmd.Stdin != nil
+	if cmd.SysProcAttr != nil {
+		q.Attributes = *cmd.SysProcAttr
+	}
+
+	c, err := n.send(q, append(files, cmd.ExtraFiles...)...)
 	if err != nil {
 		return Process{}, err
 	}

@@ -3,8 +3,10 @@
 package network
 
 import (
+	"context"
 	"errors"
 	"io"
+	"net"
 	"os/exec"
 )
 
@@ -21,6 +23,11 @@ func OpenPlain() (*Network, error) { return nil, errNoNamespaces }
 
 // Start returns an error.
 func (*Network) Start(int, *exec.Cmd, int) (Process, error) { return Process{}, errNoNamespaces }
+
+// Dial returns an error.
+func (*Network) Dial(context.Context, int, string, string) (net.Conn, error) {
+	return nil, errNoNamespaces
+}
 
 // Impair returns an error.
 func (*Network) Impair([]Link, Impairment) error { return errNoNamespaces }

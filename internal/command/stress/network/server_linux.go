@@ -8,7 +8,6 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"syscall"
 
 	"golang.org/x/sys/unix"
 
@@ -44,11 +43,20 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 	}
 }
 
-// receiveFiles returns the socket of the next request, and the output and the input of its command.
+// receiveFiles returns the socket of the next request, and the files of its command.
 func receiveFiles(control *net.UnixConn) (files []*os.File, err error) {
-	const mostFiles, descriptorBytes = 3, 4
+	descriptors, err := ReceiveDescriptors(control)
+	for _, d := range descriptors {
+		files = append(files, os.NewFile(uintptr(d), "passed"))
+	}
+	return files, err
+}
+
+// ReceiveDescriptors returns those of the next message, which has at least one. No program that this process starts inherits them.
+func ReceiveDescriptors(conn *net.UnixConn) ([]int, error) {
+	const mostFiles, descriptorBytes = 5, 4
 	rights := make([]byte, unix.CmsgSpace(mostFiles*descriptorBytes))
-	_, length, _, _, err := control.ReadMsgUnix(make([]byte, 1), rights)
+	_, length, _, _, err := conn.ReadMsgUnix(make([]byte, 1), rights)
 	if err != nil {
 		return nil, err
 	}
@@ -57,11 +65,7 @@ func receiveFiles(control *net.UnixConn) (files []*os.File, err error) {
 	if err != nil || len(messages) != 1 {
 		return nil, errors.Join(err, io.EOF)
 	}
-	descriptors, err := unix.ParseUnixRights(&messages[0])
-	for _, d := range descriptors {
-		files = append(files, os.NewFile(uintptr(d), "passed"))
-	}
-	return files, err
+	return unix.ParseUnixRights(&messages[0])
 }
 
 // A server is the state of the switch's process. The first request sets it, and is answered before the next is sent.
@@ -97,6 +101,9 @@ func (s *server) serve(socket *os.File, files []*os.File) {
 		s.packets.heal()
 	case count:
 		r.Bytes = s.packets.countBytes()
+	case createSocket:
+		s.sendSocket(q, conn)
+		return
 	}
 	if err != nil {
 		r.Error = err.Error()
@@ -149,10 +156,11 @@ func (s *server) createPlain(q request) error {
 }
 
 func (s *server) start(q request, files []*os.File) (cmd *exec.Cmd, err error) {
-	cmd = &exec.Cmd{Path: q.Path, Args: q.Args, Env: q.Env, Dir: q.Dir, Stdout: files[0], Stderr: files[0],
-		SysProcAttr: &syscall.SysProcAttr{Setpgid: true, Pgid: q.Group}}
-	if len(files) > 1 {
-		cmd.Stdin = files[1]
+	q.Attributes.Setpgid, q.Attributes.Pgid = true, q.Group
+	cmd = &exec.Cmd{Path: q.Path, Args: q.Args, Env: q.Env, Dir: q.Dir, SysProcAttr: &q.Attributes,
+		Stdout: files[0], Stderr: files[1], ExtraFiles: files[2:]}
+	if q.HasInput {
+		cmd.Stdin, cmd.ExtraFiles = files[2], files[3:]
 	}
 
 	err = s.namespaces[q.Namespace].do(cmd.Start)

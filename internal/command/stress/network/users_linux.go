@@ -9,9 +9,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// listPrivileges returns the ways in which the switch may get the right to create namespaces, the least restrictive first.
+// ListPrivileges returns the ways in which the switch may get the right to create namespaces, the least restrictive first.
 // In each of them, commands keep the user's ID and group.
-func listPrivileges() []*syscall.SysProcAttr {
+func ListPrivileges() []*syscall.SysProcAttr {
 	ownIDs := inUserNamespace(mapToItself(os.Geteuid(), 1), mapToItself(os.Getegid(), 1))
 	if os.Geteuid() != 0 {
 		return []*syscall.SysProcAttr{ownIDs}
