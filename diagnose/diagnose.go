@@ -125,6 +125,7 @@ type Logs struct {
 	Calls *calltrace.Trace // from which timelines were derived; may be nil
 
 	journal *journal.Journal // of raftdiag stress; may be nil
+	crashes *crashTally      // set if journal is
 }
 
 // Open reads logs. They must be closed.
@@ -149,6 +150,9 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	}
 
 	open, resume = run.preferTraces(open), run.preferTraces(resume)
+
+	crashes := &crashTally{kinds: map[crashKind]*model.StressCrash{}}
+	open, resume = crashes.counting(&run, open), crashes.counting(&run, resume)
 
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -182,7 +186,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
-	return &Logs{result, store.Finish(result.Node), calls, run.found}, nil
+	return &Logs{result, store.Finish(result.Node), calls, run.found, crashes}, nil
 }
 
 // Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Allowed, Test, Workers and

@@ -52,6 +52,9 @@ func (l *Logs) stressRun() *model.StressRun {
 	if run.Outcome == model.StressExited && len(run.Evidence) > 0 {
 		l.quoteCrashOfRun(&run)
 	}
+	if run.Outcome == model.StressPassed {
+		run.Crashes = l.crashes.list()
+	}
 	if run.Witness != nil {
 		run.Witness = new(*run.Witness)
 	}

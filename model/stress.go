@@ -38,6 +38,9 @@ type StressRun struct {
 	Data     *StressData    `json:"data,omitempty"`    // set if the nodes' data was kept after a failure
 	Stacks   []StressStacks `json:"stacks,omitzero"`   // of the Go and Java nodes, after a wait that timed out
 
+	PowerLoss []StressDisk  `json:"power_loss,omitzero"` // what the last power loss did to each node
+	Crashes   []StressCrash `json:"crashes,omitzero"`    // after a pass, the distinct panics and exceptions that nodes have survived
+
 	// Failing are the processes on which the step failed. It is empty if that was the whole cluster.
 	Failing []string `json:"-"`
 
@@ -156,10 +159,34 @@ type StressSuccess struct {
 	Log          string // of the node that it was sent to
 }
 
+// A StressDisk is the $DATA of a node after a power loss.
+type StressDisk struct {
+	Node       string       `json:"node"`                  // its name in the Procfile
+	HasSynced  bool         `json:"synced"`                // it has synced any file or folder since the step restarted it
+	Files      []StressFile `json:"files,omitzero"`        // those that lost writes, the most first
+	OtherFiles int          `json:"other_files,omitempty"` // how many more did
+}
+
+// A StressFile is a file whose unsynced writes were undone.
+type StressFile struct {
+	Path      string `json:"path"`   // within $DATA
+	Writes    int    `json:"writes"` // how many writes and changes of its size were undone
+	WasSynced bool   `json:"synced"` // at any time since the step restarted its node
+}
+
+// A StressCrash is a panic or an exception of a handler or a thread, with its repeats. Those of broken connections are left out.
+type StressCrash struct {
+	Message string    `json:"message"`         // of one of them
+	Source  string    `json:"source"`          // the log that has that one
+	Line    int64     `json:"line"`            // its line
+	Frame   *Location `json:"frame,omitempty"` // the innermost in the program's own code
+	Times   int       `json:"times"`           // in all logs
+}
+
 // StressData is the folder that has the $DATA of each node.
 type StressData struct {
 	Path  string `json:"path"`  // on the machine of the run
-	Bytes int64  `json:"bytes"` // the size of its files
+	Bytes int64  `json:"bytes"` // the size of its files, without their holes
 }
 
 // StressStacks are the stacks of one node.

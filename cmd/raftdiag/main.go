@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
+	"github.com/raftdiag/raftdiag/internal/command/stress/disk"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
@@ -22,9 +23,10 @@ func main() {
 	os.Exit(run(prepareProcess(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
 
-// exitIfTool serves the other names under which run --trace links this program, such as go and cargo, and the switch of stress.
+// exitIfTool serves the other names under which run --trace links this program, such as go and cargo, and the tools of stress.
 func exitIfTool() {
-	for _, tool := range []func([]string, io.Writer) (int, bool){rusttrace.RunTool, goshim.RunTool, testrun.WrapTestBinary, network.RunTool} {
+	tools := []func([]string, io.Writer) (int, bool){rusttrace.RunTool, goshim.RunTool, testrun.WrapTestBinary, network.RunTool, disk.RunTool}
+	for _, tool := range tools {
 		if code, isTool := tool(os.Args, os.Stderr); isTool {
 			os.Exit(code)
 		}

@@ -52,9 +52,9 @@ func newStress() *cobra.Command {
 	var f stressFlags
 	cmd := &cobra.Command{
 		Use:   "stress PROCFILE --put COMMAND --get COMMAND",
-		Short: "Put your cluster through kills, pauses and partitions, and diagnose the first failure",
+		Short: "Put your cluster through kills, partitions and power loss, and diagnose the first failure",
 		Long: fmt.Sprintf(`stress starts the nodes of a Procfile, which has a line NAME: COMMAND for each, and
-runs these steps while clients write test data. It stages no disk faults.
+runs these steps while clients write test data.
 
 %s
 These run only if --steps names them:
@@ -63,7 +63,8 @@ These run only if --steps names them:
 On Linux with user namespaces, or as root, nodes and clients reach only each other.
 Download in --build, or pass --host-network. With that flag, and elsewhere, stress
 refuses to start if a port of the commands is in use, or a server responds to --get.
-Without namespaces, a default or random run also skips partitions, and says so.
+Without namespaces, a default or random run also skips partitions, and says so. So it
+does for power-loss, which also needs /dev/fuse.
 
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
 that survives its restarts. Clients get a new key $K and value $V for each write.

@@ -89,6 +89,9 @@ func adviseOnLoss(run *model.StressRun) string {
 	case loss != nil && !loss.WasFound && loss.SentTo != "":
 		return "Follow that write through " + journal.NodeOf(loss.SentTo) + ", from its arrival and any forwarding to the reply. " +
 			"No read has found it, so it may have succeeded without a commit."
+	case run.Step == journal.PowerLossStep && slices.ContainsFunc(run.PowerLoss, func(d model.StressDisk) bool { return len(d.Files) > 0 }):
+		return "Check that each node syncs an entry before it acknowledges that, to the leader or to a client. " +
+			"To rule out the restart itself, run the step all-restart."
 	case run.Shrunk == nil && len(run.Passed) > 1:
 		return "Repeat the run with --shrink, to find the steps that lose a write."
 	case run.Lacking != "":

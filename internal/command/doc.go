@@ -13,6 +13,7 @@
 //	steps           scan, judge and merge: the diagnosis in parts, for several machines
 //	stress          stress: runs a cluster, and stages failures while clients write to it
 //	stress/blocked  names the blocked call in the stacks of a hung Go or Java node
+//	stress/disk     the FUSE mounts that undo unsynced writes, for a power loss
 //	stress/network  the network namespaces, and the switch that cuts their links
 //	testrun         run, and the reading of saved test runs
 //	watch           watch: follows growing logs, and raises alerts

@@ -67,6 +67,7 @@ var rules = map[string]rule{
 	"model.StressSuccess.Log":       file,
 	"model.StressLoss.Began":        fixed,
 	"model.StressLoss.Acknowledged": fixed,
+	"model.StressCrash.Source":      file,
 	"model.StressRun.CutOff":        file,
 	"model.StressRun.Start":         fixed,
 	"model.StressFault.From":        fixed,

@@ -24,6 +24,7 @@ var contents = map[string]content{
 	"model.TestFailure.Message": loggedMessage,
 	"model.Complaint.Says":      loggedMessage,
 	"model.Saying.Says":         loggedMessage,
+	"model.StressCrash.Message": loggedMessage,
 	"model.Event.Text":          loggedMessage,
 	"model.Symptom.What":        loggedMessage,
 	"model.TestRun.Rerun":       rerunCommand,

@@ -19,6 +19,8 @@ const (
 	WritesNote       NoteKind = "Writes"
 	ClientOutputNote NoteKind = "Client"
 	StacksNote       NoteKind = "Stacks"
+	PowerLossNote    NoteKind = "Power loss"
+	CrashNote        NoteKind = "Survived"
 	NamesNote        NoteKind = "Names"
 	NetworkNote      NoteKind = "Network"
 	ShrunkNote       NoteKind = "Shrunk"
@@ -50,6 +52,7 @@ func (b *builder) addStressNotes(s *Screen) {
 		s.addNote(false, KeptDataNote, fmt.Sprintf("the nodes' data, %s, in %s", phrase.Bytes(run.Data.Bytes), run.Data.Path))
 	}
 
+	addCrashes(s, run.Crashes)
 	if len(run.Untested) > 0 {
 		s.addNote(true, NotTestedNote, strings.Join(run.Untested, "; ")+".")
 	}
@@ -68,6 +71,23 @@ func (b *builder) addStressNotes(s *Screen) {
 	// These are the first notes.
 	for i := range s.Notes {
 		s.Notes[i].IsOfStress = true
+	}
+}
+
+// addCrashes lists what the nodes of a run that passed have survived.
+func addCrashes(s *Screen, crashes []model.StressCrash) {
+	const mostOnScreen, mostInFull = 2, 20
+	for i, c := range crashes[:min(len(crashes), mostInFull)] {
+		text := fmt.Sprintf("%.*s", mostClientOutput, c.Message)
+		if c.Frame != nil {
+			text += fmt.Sprintf(" at %s:%d", c.Frame.File, c.Frame.Line)
+		}
+		text += fmt.Sprintf(", %s, as in %s:%d.", phrase.CountOf(c.Times, "time"), filepath.Base(c.Source), c.Line)
+
+		if others := len(crashes) - mostOnScreen; i == mostOnScreen-1 && others > 0 {
+			text += " The logs have " + phrase.CountOf(others, "other kind") + " of crash."
+		}
+		s.addNote(i < mostOnScreen, CrashNote, text)
 	}
 }
 
@@ -93,6 +113,9 @@ func (b *builder) addFailedStep(s *Screen) {
 		s.addNote(isOnlyLead && !displacesNetwork, ClientOutputNote, shortenClientOutput(strings.TrimSpace(line)))
 	}
 
+	if len(run.PowerLoss) > 0 {
+		s.addNote(run.Step == journal.PowerLossStep || run.Outcome == model.StressLost, PowerLossNote, describePowerLoss(run.PowerLoss))
+	}
 	if len(run.Stacks) > 0 {
 		s.addNote(namesCall, StacksNote, describeStacks(run.Stacks))
 	}

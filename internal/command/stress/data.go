@@ -21,7 +21,7 @@ func keepData(dir string) *model.StressData {
 		}
 		hasFiles = true
 		if info, err := entry.Info(); err == nil {
-			data.Bytes += info.Size()
+			data.Bytes += sizeOnDisk(info)
 		}
 		return nil
 	})

@@ -15,9 +15,9 @@ var (
 	escapes = strings.NewReplacer(`\n`, "\n", `\"`, `"`, `\\`, `\`, `\$`, `$`)
 )
 
-// readEnvFile returns the variables of a .env file, apart from our own. Their values are not expanded. Unless isStrict is set, it
-// skips the lines that are no assignments, since the file may be meant for another tool.
-func readEnvFile(path string, isStrict bool) (map[string]string, error) {
+// readEnvFile returns the variables of a .env file, apart from our own. Their values are not expanded. A line that is no assignment
+// is an error if isNeeded holds for its first word. The other lines may be meant for another tool.
+func readEnvFile(path string, isNeeded func(name string) bool) (map[string]string, error) {
 	data, err := readTextFile(path)
 	if err != nil {
 		return nil, err
@@ -36,8 +36,9 @@ func readEnvFile(path string, isStrict bool) (map[string]string, error) {
 
 		// The error does not quote the line, which may have a secret.
 		line, next, _ := strings.Cut(rest, "\n")
-		if line = strings.TrimSpace(line); isStrict && line != "" && line[0] != '#' {
-			return nil, fmt.Errorf("%s:%d: want NAME=VALUE", path, 1+strings.Count(text[:len(text)-len(rest)], "\n"))
+		line = strings.TrimSpace(line)
+		if name := variableName.FindString(strings.TrimPrefix(line, "export ")); line != "" && line[0] != '#' && isNeeded(name) {
+			return nil, fmt.Errorf("%s:%d: want NAME=VALUE, with each quote closed", path, 1+strings.Count(text[:len(text)-len(rest)], "\n"))
 		}
 		rest = next
 	}

@@ -55,7 +55,7 @@ func (o *Options) LoadEnvironment(file string) (notes []string, err error) {
 
 	var values map[string]string
 	if file != "" {
-		values, err = readEnvFile(file, true)
+		values, err = readEnvFile(file, func(string) bool { return true })
 	} else {
 		file = o.Procfile.envFile()
 		values, err = readMentioned(file, listMentioned(o.Procfile.Commands))
@@ -107,7 +107,7 @@ func readMentioned(file string, mentioned []string) (map[string]string, error) {
 		return nil, nil
 	}
 
-	values, err := readEnvFile(file, false)
+	values, err := readEnvFile(file, func(name string) bool { return slices.Contains(needed, name) })
 	maps.DeleteFunc(values, func(name, _ string) bool { return !slices.Contains(needed, name) })
 	return values, err
 }

@@ -24,10 +24,11 @@ func TestReadEnvFile(t *testing.T) {
 		"\xff\xfeA\x00=\x00$\x00B\x00":                                  "map[A:$B] <nil>",
 		"A\x00=\x00$\x00B\x00":                                          "or with -f UTF-32)",
 		"I=9\nDATA=/srv":                                                "map[] <nil>",
-		"A=1\n\nB='open":                                                ".env:3: want NAME=VALUE",
-		"A=a\x00b":                                                      ".env:1: want NAME=VALUE",
+		"A=1\n\nB='open":                                                ".env:3: want NAME=VALUE, with each quote closed",
+		"A=a\x00b":                                                      ".env:1: want NAME=VALUE, with each quote closed",
 	} {
-		if got := fmt.Sprint(readEnvFile(writeEnv(t, text), true)); !strings.HasSuffix(got, want) {
+		got := fmt.Sprint(readEnvFile(writeEnv(t, text), func(string) bool { return true }))
+		if !strings.HasSuffix(got, want) {
 			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}
@@ -57,5 +58,15 @@ func TestLoadEnvironment(t *testing.T) {
 	o = newOptions()
 	if _, err := o.LoadEnvironment(writeEnv(t, "STRESS_OTHER=1")); err != nil || !slices.Equal(o.Env, []string{"STRESS_OTHER=1"}) {
 		t.Errorf("got %q from a whole file: %v", o.Env, err)
+	}
+}
+
+func TestUnclosedQuoteIsRefused(t *testing.T) {
+	path := writeEnv(t, "OTHER='open\nexport STRESS_FAULT=\"h3\n")
+	if _, err := readMentioned(path, []string{"STRESS_FAULT"}); err == nil || !strings.Contains(err.Error(), ".env:2:") {
+		t.Errorf("got %v for a variable that the Procfile needs", err)
+	}
+	if _, err := readMentioned(path, []string{"STRESS_PEERS"}); err != nil {
+		t.Errorf("got %v for the lines of another tool", err)
 	}
 }

@@ -31,6 +31,9 @@ func TestReadBack(t *testing.T) {
 		"lost where only one reads": {write: firstWrite, read: isFirst + " && exit 1; [ $I = 2 ] && " + mockRead, timeout: ample / 2,
 			outcome: lost, says: "lost: not found through b,"},
 
+		"reads stop in each reading": {write: ": >k$N; echo $N >newest", timeout: short, outcome: unreliable, says: "stopped succeeding",
+			read: `[ $I = 2 ] && [ -e k$N ] && [ ! -e read$N ] && [ $((N + 2)) -ge $(cat newest) ] && : >read$N`},
+
 		"slow reads": {write: "mkdir first || : >k$N", read: "sleep 0.8; " + mockRead, timeout: short * 2, outcome: lost},
 
 		"half of all reads fail": {read: coin + " && " + mockRead, steps: "steady", timeout: ample, outcome: passed},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"sync/atomic"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/command/stress/disk"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 )
@@ -26,8 +28,9 @@ type node struct {
 	isOther        atomic.Bool // it is no member
 	isCutOff       atomic.Bool // from all other nodes
 	openWrites     atomic.Int32
-	input          *os.File // our end of its standard input
-	group          *group   // nil while it is down
+	input          *os.File   // our end of its standard input
+	group          *group     // nil while it is down
+	disk           *disk.Disk // nil unless it runs with $DATA on a mount
 	pausedAt       time.Time
 
 	hasEscaped  bool // a process of it has left its group
@@ -133,7 +136,16 @@ func (r *run) launch(n *node) error {
 	defer stdin.Close()
 
 	cmd.Stdin, n.input = stdin, input
-	if n.group, err = r.clients.siteOf(n.position).startGroup(cmd, n.log); err != nil {
+	start := func(cmd *exec.Cmd) (err error) {
+		n.group, err = r.clients.siteOf(n.position).startGroup(cmd, n.log)
+		return err
+	}
+	if r.mountsData {
+		err = r.startOnMount(n, cmd, start)
+	} else {
+		err = start(cmd)
+	}
+	if err != nil {
 		input.Close()
 		return fmt.Errorf("start %s: %w", n.name, err)
 	}
@@ -142,7 +154,10 @@ func (r *run) launch(n *node) error {
 }
 
 // kill returns once no process of the nodes is left.
-func (r *run) kill(nodes ...*node) error {
+func (r *run) kill(nodes ...*node) error { return r.killAnd(nodes, func(*node) {}) }
+
+// killAnd is kill with a function that follows each signal at once.
+func (r *run) killAnd(nodes []*node, signalled func(*node)) error {
 	if err := cmp.Or(r.loadCluster(), r.checkProcesses()); err != nil {
 		return err
 	}
@@ -151,6 +166,7 @@ func (r *run) kill(nodes ...*node) error {
 	for _, n := range nodes {
 		n.isUp.Store(false)
 		n.group.signal(sigKill)
+		signalled(n)
 	}
 
 	err := r.confirm(nodes, "SIGKILL", func(alive, _ int) bool { return alive == 0 })
@@ -248,6 +264,10 @@ func (n *node) release(wasKilled bool) error {
 	n.group = nil
 	n.isUp.Store(false)
 	n.log.endProcess(wasKilled)
+	if n.disk != nil {
+		n.disk.Close()
+		n.disk = nil
+	}
 
 	if hasEscaped {
 		n.hasEscaped = true

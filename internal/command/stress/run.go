@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/command/stress/disk"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
@@ -97,6 +98,10 @@ type run struct {
 	misfit       string           // how the first step has failed in the namespaces for partitions, if this run repeats it at home
 	noPartitions string           // why no step can cut a link, as a clause; empty unless that is known
 
+	mounter     *disk.Mounter // nil until a step needs it
+	mountsData  bool          // nodes that start now get their $DATA on a mount
+	noPowerLoss string        // as noPartitions
+
 	nodes             []*node // the processes that are members, or may be
 	areMembersSettled bool
 	isStarting        bool // processes were started, and the first step has not passed
@@ -115,6 +120,9 @@ type run struct {
 	// These are how long writes have failed after the leader was stopped, and after the start or the stop of any other node.
 	shortestFailover, longestOutage time.Duration
 }
+
+// errNotStaged ends a step that this machine or cluster does not allow. The cluster has recovered from whatever it did.
+var errNotStaged = errors.New("the step was not staged")
 
 // A failure is the error of a step that the cluster has failed. Any other error leaves the run unfinished.
 type failure struct{ journal.Record }
@@ -234,18 +242,20 @@ func (r *run) runSteps() error {
 	}
 
 	for i, s := range r.Steps {
-		if s.cutsLinks {
-			if err := r.enterNamespaces(); err != nil {
-				return err
-			}
+		err := r.prepareStep(s)
+		if err != nil && !errors.Is(err, errNotStaged) {
+			return err
 		}
-		if s.cutsLinks && r.noPartitions != "" {
+
+		began := time.Now()
+		if err == nil {
+			err = r.settleMembersAfter(r.runStep(s))
+		}
+		if errors.Is(err, errNotStaged) {
 			fmt.Fprintf(r.Progress, "skip  %s\n", s.Name)
 			continue
 		}
 
-		began := time.Now()
-		err := r.settleMembersAfter(r.runStep(s))
 		if s.isFirst {
 			err = r.blameNamespaces(err)
 		}
@@ -269,6 +279,24 @@ func (r *run) runSteps() error {
 		return r.checkHistory(r.finishChecks())
 	}
 	return nil
+}
+
+// prepareStep returns errNotStaged if a step has to be skipped.
+func (r *run) prepareStep(s Step) (err error) {
+	obstacle := ""
+	switch {
+	case s.cutsLinks:
+		err = r.enterNamespaces()
+		obstacle = r.noPartitions
+	case s.cutsPower:
+		err = r.preparePowerLoss()
+		obstacle = r.noPowerLoss
+	}
+
+	if err == nil && obstacle != "" {
+		return errNotStaged
+	}
+	return err
 }
 
 // finishChecks follows the last step.

@@ -134,6 +134,11 @@ func TestOutcomes(t *testing.T) {
 		"setup runs once": {setup: "[ -e pid3 ] && mkdir joined", write: "[ -e joined ]", steps: "late-start,all-restart",
 			outcome: passed},
 
+		"it forms with all nodes": {write: "[ -e pid3 ]", steps: "late-start", timeout: short, outcome: passed,
+			says: `a late start \(no write succeeded in .* without c`},
+		"a crash during the setup": {node: "[ $I != 1 ] || { echo ready; until [ -e joining ]; do sleep 0.1; done; exit 3; }; " + mockNode,
+			setup: ": >joining; sleep 2; false", outcome: model.StressExited, says: "process a exited"},
+
 		"no write":      {write: "echo denied; exit 7", timeout: short, outcome: model.StressNoWrites, says: "exit status 7: denied"},
 		"exit":          {node: onRestart + "exit 0; " + mockNode, steps: "all-restart", outcome: model.StressExited, says: "status 0"},
 		"no majority":   {write: "true", steps: "majority-pause", outcome: model.StressNoMajority, says: "b and c were stopped"},

@@ -40,9 +40,13 @@ type misfit struct{ error }
 
 // explain returns why there are no partitions, once the same step has passed at home.
 func (m misfit) explain() string {
-	what, _, _ := strings.Cut(m.Error(), " (hint: ")
+	return fmt.Sprintf("the cluster passed in one network, but not with a namespace for each node: %q", firstSentence(m))
+}
+
+func firstSentence(err error) string {
+	what, _, _ := strings.Cut(err.Error(), " (hint: ")
 	what, _, _ = strings.Cut(what, ". ")
-	return fmt.Sprintf("the cluster passed in one network, but not with a namespace for each node: %q", strings.TrimSuffix(what, "."))
+	return strings.TrimSuffix(what, ".")
 }
 
 // runAnywhere is runOnce, with a new start at home if the first step needs that.

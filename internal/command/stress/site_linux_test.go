@@ -52,7 +52,7 @@ func TestFallbackToHome(t *testing.T) {
 }
 
 func TestDefaultCutsComeLast(t *testing.T) {
-	steps := AllSteps()
+	steps := filter(AllSteps(), func(s Step) bool { return !s.cutsPower }) // which stays in the namespaces
 	first := slices.IndexFunc(steps, func(s Step) bool { return s.cutsLinks })
 	if first < 0 || slices.ContainsFunc(steps[first:], func(s Step) bool { return !s.cutsLinks }) {
 		t.Errorf("got %s", joinSteps(steps))

@@ -90,7 +90,8 @@ func TestPauseOutlastsElections(t *testing.T) {
 }
 
 func TestFailureKeepsData(t *testing.T) {
-	c := mockCase{node: `printf 12345 >"$DATA/wal"; [ $I != 1 ] || { until [ -e pid2 -a -e pid3 ]; do sleep 0.1; done; exit 1; }; ` + mockNode,
+	c := mockCase{node: `printf 12345 >"$DATA/wal"; dd of="$DATA/sparse" bs=1024 seek=1024 count=0 2>/dev/null; ` +
+		`[ $I != 1 ] || { until [ -e pid2 -a -e pid3 ]; do sleep 0.1; done; exit 1; }; ` + mockNode,
 		write: "false"}
 	j, err := c.run(t.Context(), t, t.TempDir())
 	if err != nil || j.Run.Data == nil || j.Run.Data.Bytes != 15 {

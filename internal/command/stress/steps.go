@@ -19,6 +19,7 @@ type Step struct {
 	needsLeader bool
 	isFirst     bool // it starts the cluster
 	cutsLinks   bool
+	cutsPower   bool
 	choice      choice
 }
 
@@ -68,6 +69,8 @@ func AllSteps() []Step {
 		allRestart,
 		cutting("isolate-leader", "cuts the leader off, writes, and heals", isolate(leader)),
 		cutting("isolate-follower", "cuts a follower off, writes, and heals", isolate(follower)),
+		{Name: journal.PowerLossStep, Does: "kills all nodes, undoes their unsynced writes, and starts them", cutsPower: true,
+			stage: (*run).stagePowerLoss},
 	}
 }
 

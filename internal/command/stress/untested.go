@@ -10,7 +10,12 @@ import (
 // listUntested returns what a run that has passed did not exercise.
 func (r *run) listUntested() []string {
 	hasCut := slices.ContainsFunc(r.begun, func(s Step) bool { return s.cutsLinks })
+	hasLostPower := slices.ContainsFunc(r.begun, func(s Step) bool { return s.cutsPower })
+
 	kinds := []string{"disk faults"}
+	if hasLostPower {
+		kinds = []string{"torn writes", "disk errors"}
+	}
 	if !hasCut && r.noPartitions == "" {
 		kinds = slices.Insert(kinds, 0, "partitions")
 	}
@@ -18,13 +23,17 @@ func (r *run) listUntested() []string {
 		kinds = append(kinds, "stale reads")
 	}
 
-	list := []string{phrase.List(kinds)}
+	var list []string
 	if r.noPartitions != "" {
-		list = slices.Insert(list, 0, "partitions ("+r.noPartitions+")")
+		list = append(list, "partitions ("+r.noPartitions+")")
 	}
+	if r.noPowerLoss != "" && !hasLostPower {
+		list = append(list, "power loss ("+r.noPowerLoss+")")
+	}
+	list = append(list, phrase.List(kinds))
 
 	omitted := filter(AllSteps(), func(s Step) bool {
-		isListed := s.cutsLinks && !hasCut || slices.Contains(r.Skipped, s.Name)
+		isListed := s.cutsLinks && !hasCut || s.cutsPower || slices.Contains(r.Skipped, s.Name)
 		return !isListed && !slices.ContainsFunc(r.begun, func(ran Step) bool { return ran.Name == s.Name })
 	})
 	if len(omitted) > 0 {

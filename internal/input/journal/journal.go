@@ -52,13 +52,14 @@ const (
 	Resumed    Kind = "resumed"     // Nodes
 	Cut        Kind = "cut"         // Links, Nodes, Peers
 	Healed     Kind = "healed"      // it ends all cuts
+	PowerLost  Kind = "power-lost"  // Disks; it follows the kill
 	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Ending, Step, Fault, and Output for the first error of its kind
 	ReadFrom   Kind = "read"        // the same; OK says that it found the write
 	Put        Kind = "put"         // as Wrote, for a key of --linearizable
 	Got        Kind = "get"         // the same; OK says that it showed the state of the key, and N is the value, if there was one
 	Dumped     Kind = "stacks"      // Nodes, Summary; the runner sent SIGQUIT, so the dump is no crash
 	Failed     Kind = "failed"      // as Ended, which repeats it once the stacks are taken and the nodes are stopped
-	Ended      Kind = "ended"       // Outcome, ReadBack, Untested; if it failed, Summary, Output, Nodes, Line, Writes, Lacking, Witness, Data
+	Ended      Kind = "ended"       // Outcome, ReadBack, Rate, Untested; if it failed, Summary, Output, Nodes, Line, Writes, Lacking, Witness, Data
 	Shrunk     Kind = "shrunk"      // Shrink; it follows the end
 
 	// MajorityStopped says that its Nodes are confirmed to be stopped. No write may begin and succeed until one of them returns.
@@ -78,6 +79,8 @@ type Record struct {
 
 	Links model.StressFaultKind `json:"links,omitempty"`
 	Peers []string              `json:"peers,omitempty"`
+
+	Disks []model.StressDisk `json:"disks,omitempty"`
 
 	N     int       `json:"n,omitempty"`
 	Key   string    `json:"key,omitempty"`

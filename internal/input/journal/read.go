@@ -123,6 +123,9 @@ func (j *Journal) add(r Record, line int64) error {
 		j.addCut(r, line)
 	case Healed:
 		j.addHeal(r, line)
+	case PowerLost:
+		// The kill and the restart before this one have only put the nodes on their mounts.
+		run.PowerLoss, j.staged = r.Disks, []string{"cut the power of all nodes"}
 	case Got:
 		if r.OK {
 			run.CheckedReads++

@@ -15,6 +15,9 @@ const (
 	// PlainStart is the step that precedes a list of which none starts the cluster.
 	PlainStart = "start"
 
+	// PowerLossStep is the step that undoes unsynced writes.
+	PowerLossStep = "power-loss"
+
 	// MostRepeats is the highest count of a step. It catches a mistyped one: a thousand steps take about an hour.
 	MostRepeats = 1000
 

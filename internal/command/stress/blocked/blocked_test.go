@@ -29,6 +29,8 @@ func TestDescribe(t *testing.T) {
 		rpc     = "net/rpc.(*service).call(0xc2) /none/go/src/net/rpc/server.go:383"
 		library = "github.com/hashicorp/raft.(*Raft).run(0xc3) /none/raft@v1.7.3/raft.go:150"
 		call    = "net/rpc.(*Client).Call(0xc4) /none/go/src/net/rpc/client.go:321"
+		grpc    = "google.golang.org/grpc.(*Server).processRPC(0xc5) /none/grpc@v1.85.0/server.go:1450"
+		unary   = "google.golang.org/grpc.(*Server).register.(*Server).wrapUnaryHandler.func1(0xc5) /none/grpc@v1.85.0/server.go:1284"
 		lock    = "sync.(*Mutex).lockSlow(0xc1) /none/go/src/sync/mutex.go:173"
 	)
 	waiter := javaThread("BLOCKED", "at kv.Node.append(Node.java:20)", "- waiting to lock <0x1> (a kv.Node)")
@@ -43,6 +45,8 @@ func TestDescribe(t *testing.T) {
 			"the main goroutine waits for an outgoing call in main at main.go:73"},
 		{"a call to a peer", goroutines(1, "select", call, "main.replicate() /none/kv/peer.go:73"), ""},
 		{"a send alone", goroutines(1, "chan send", "main.signal() /none/kv/peer.go:49"), ""},
+		{"handlers of gRPC", goroutines(4, "select", handler, unary, grpc), "4 goroutines are blocked in Append"},
+		{"idle streams", goroutines(4, "select", handler, grpc), ""},
 		{"calls in flight", goroutines(2, "select", handler, rpc), ""},
 		{"idle workers", goroutines(8, "chan receive", "main.work() /none/kv/pool.go:9"), ""},
 		{"idle connections", goroutines(8, "IO wait", handler, rpc), ""},

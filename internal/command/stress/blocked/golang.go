@@ -82,8 +82,10 @@ func describeGoHolder(all []*godump.Goroutine) string {
 	return ""
 }
 
-// handlerCalls are the functions from which servers call the handler of a request.
-var handlerCalls = []string{"rpc.(*service).call", "http.serverHandler.ServeHTTP", "grpc.(*Server).processUnaryRPC"}
+// handlerCalls are the functions from which servers call the handler of a request. The last is that of newer versions of gRPC, whose
+// processRPC also calls the handlers of streams, which wait by design.
+var handlerCalls = []string{"rpc.(*service).call", "http.serverHandler.ServeHTTP", "grpc.(*Server).processUnaryRPC",
+	"(*Server).wrapUnaryHandler.func1"}
 
 // isHeldUp reports whether a goroutine waits in the middle of its work. A loop that receives, sleeps or reads a socket may be idle.
 func isHeldUp(g *godump.Goroutine) bool {

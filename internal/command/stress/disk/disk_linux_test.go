@@ -1,0 +1,176 @@
+package disk
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+const roleVariable = "DISK_TEST_ROLE"
+
+func TestMain(m *testing.M) {
+	if code, isTool := RunTool(os.Args, os.Stderr); isTool {
+		os.Exit(code)
+	}
+
+	switch os.Getenv(roleVariable) {
+	case "writer":
+		writeFiles(os.Args[1])
+	case "runner":
+		runForever(os.Args[1])
+	default:
+		os.Exit(m.Run())
+	}
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
+}
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+// writeFiles changes files that have the content old, and waits to be killed.
+func writeFiles(dir string) {
+	check(os.Chdir(dir))
+	write := func(name string, flags int) *os.File {
+		f := must(os.OpenFile(name, os.O_RDWR|os.O_CREATE|flags, 0o600))
+		must(f.WriteString("new"))
+		return f
+	}
+	mapped := func(name string) []byte {
+		f := must(os.OpenFile(name, os.O_RDWR, 0))
+		page := must(unix.Mmap(int(f.Fd()), 0, len("old"), unix.PROT_WRITE, unix.MAP_SHARED))
+		copy(page, "new")
+		return page
+	}
+
+	write("overwritten", 0)
+	write("appended", os.O_APPEND)
+	write("truncated", os.O_TRUNC)
+	write("created", 0)
+	write("dsync", unix.O_DSYNC)
+	check(unix.Fdatasync(int(write("fdatasync", 0).Fd())))
+	mapped("mapped")
+	check(unix.Msync(mapped("msync"), unix.MS_SYNC))
+	check(os.Truncate("shortened", 1))
+	must(io.Copy(must(os.Create("copied")), must(os.Open("dsync"))))
+
+	synced := write("fsync", os.O_APPEND)
+	check(synced.Sync())
+	must(synced.WriteString("later"))
+
+	write("temporary", 0)
+	check(os.Rename("temporary", "renamed"))
+	write("deleted", 0)
+	check(os.Remove("deleted"))
+
+	fmt.Println("written")
+	time.Sleep(time.Hour)
+}
+
+func findMounter() (*Mounter, error) {
+	return FindMounter(func(cmd *exec.Cmd) (func(), error) { return func() { _ = cmd.Wait() }, cmd.Start() }, time.Minute)
+}
+
+func TestUndo(t *testing.T) {
+	m, err := findMounter()
+	if err != nil {
+		t.Skip(err)
+	}
+
+	dir := t.TempDir()
+	want := map[string]string{"overwritten": "old", "appended": "old", "truncated": "old", "dsync": "new", "fdatasync": "new",
+		"mapped": "old", "msync": "new", "shortened": "old", "fsync": "oldnew"}
+	for name := range want {
+		check(os.WriteFile(filepath.Join(dir, name), []byte("old"), 0o600))
+	}
+	want["created"], want["renamed"], want["copied"] = "", "", ""
+
+	cmd := exec.Command(must(os.Executable()), dir)
+	cmd.Env, cmd.Stderr = append(os.Environ(), roleVariable+"=writer"), os.Stderr
+	output := must(cmd.StdoutPipe())
+	d := must(m.Start(cmd, dir, (*exec.Cmd).Start))
+	line, _ := bufio.NewReader(output).ReadString('\n')
+	_ = cmd.Process.Kill()
+	_ = cmd.Wait()
+
+	loss, got := must(d.Undo()), map[string]string{}
+	for _, entry := range must(os.ReadDir(dir)) {
+		got[entry.Name()] = string(must(os.ReadFile(filepath.Join(dir, entry.Name()))))
+	}
+	if line != "written\n" || !maps.Equal(got, want) {
+		t.Errorf("after %q, got\n%v, want\n%v", line, got, want)
+	}
+
+	said := fmt.Sprint(loss)
+	if !strings.Contains(said, "{fsync 1 true}") || !strings.Contains(said, "{renamed 1 false}") || strings.Contains(said, "deleted") {
+		t.Errorf("got %s", said)
+	}
+}
+
+// runForever starts a command that writes to its mount until that fails.
+func runForever(dir string) {
+	cmd := exec.Command("/bin/sh", "-c", `exec 4>"$0/log"; echo $$; while echo line >&4; do :; done 2>&-`, dir)
+	cmd.Stdout = os.Stdout
+	must(must(findMounter()).Start(cmd, dir, (*exec.Cmd).Start))
+	time.Sleep(time.Hour)
+}
+
+func TestKilledRunnerLeavesNothing(t *testing.T) {
+	if _, err := findMounter(); err != nil {
+		t.Skip(err)
+	}
+
+	dir := t.TempDir()
+	runner := exec.Command(must(os.Executable()), dir)
+	runner.Env, runner.Stderr = append(os.Environ(), roleVariable+"=runner"), os.Stderr
+	output := must(runner.StdoutPipe())
+	check(runner.Start())
+	defer runner.Wait()
+	defer runner.Process.Kill()
+
+	lines := bufio.NewReader(output)
+	pid := must(strconv.Atoi(strings.TrimSpace(must(lines.ReadString('\n')))))
+	if mounts := string(must(os.ReadFile(fmt.Sprint("/proc/", pid, "/mounts")))); !strings.Contains(mounts, dir) {
+		t.Errorf("the command has no mount:\n%s", mounts)
+	}
+	if mounts := string(must(os.ReadFile("/proc/self/mounts"))); strings.Contains(mounts, dir) {
+		t.Errorf("the mount has left its namespace:\n%s", mounts)
+	}
+
+	// The output ends only once the command has exited.
+	check(runner.Process.Kill())
+	check(output.(*os.File).SetReadDeadline(time.Now().Add(time.Minute)))
+	if _, err := io.ReadAll(lines); err != nil {
+		t.Errorf("the command is stuck: %v", err)
+	}
+}
+
+func TestMemoryIsBounded(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "file")
+	check(os.WriteFile(path, []byte(strings.Repeat("x", 3*pageBytes)), 0o600))
+
+	d, f := &Disk{room: 2 * pageBytes}, &file{File: must(os.Open(path)), pages: map[int64][]byte{}}
+	defer f.Close()
+	if !d.keepPages(f, 1, pageBytes+1) || d.keepPages(f, 0, 3*pageBytes) {
+		t.Errorf("got %d pages, with room for 2", len(f.pages))
+	}
+	if d.forget(f); d.room != 2*pageBytes {
+		t.Errorf("a sync has left %d bytes", d.room)
+	}
+}

@@ -1,0 +1,171 @@
+package disk
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"runtime"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/internal/command/stress/network"
+)
+
+// toolFlag makes this program mount a folder, and then run a command: --stress-disk FOLDER PATH ARGUMENTS...
+const toolFlag = "--stress-disk"
+
+// A Mounter starts commands with the privileges that have worked on this machine.
+type Mounter struct {
+	attributes syscall.SysProcAttr
+	timeout    time.Duration // of a mount, and of its end
+}
+
+// FindMounter tries a mount. Its error says in a clause why this machine allows none.
+func FindMounter(start Starter, timeout time.Duration) (*Mounter, error) {
+	dir, err := abort.MkdirTemp("raftdiag-mount-")
+	if err != nil {
+		return nil, err
+	}
+	defer abort.RemoveAll(dir)
+
+	for _, attributes := range network.ListPrivileges() {
+		m := &Mounter{*attributes, timeout}
+		m.attributes.Cloneflags |= unix.CLONE_NEWNS
+		if err = m.try(start, dir); err == nil {
+			return m, nil
+		}
+	}
+	return nil, err
+}
+
+func (m *Mounter) try(start Starter, dir string) error {
+	var wait func()
+	d, err := m.Start(exec.Command("/bin/sh", "-c", `: >"$0/test"`, dir), dir, func(cmd *exec.Cmd) (err error) {
+		if wait, err = start(cmd); err != nil {
+			return fmt.Errorf("namespaces cannot be created: %w", cmp.Or(errors.Unwrap(err), err))
+		}
+		return nil
+	})
+	if wait != nil {
+		wait()
+	}
+	if err != nil {
+		return err
+	}
+
+	d.Close()
+	if os.Remove(dir+"/test") != nil {
+		return errors.New("no file can be created on a FUSE mount")
+	}
+	return nil
+}
+
+// Start has start run cmd with dir on a new disk. The caller ends the command, also after an error, and then calls Undo or Close.
+func (m *Mounter) Start(cmd *exec.Cmd, dir string, start func(*exec.Cmd) error) (*Disk, error) {
+	conn, far, err := network.NewSocketPair(unix.SOCK_SEQPACKET)
+	if err != nil {
+		return nil, err
+	}
+	defer conn.Close()
+
+	cmd.Path, cmd.Args = "/proc/self/exe", append([]string{"raftdiag", toolFlag, dir, cmd.Path}, cmd.Args...)
+	cmd.SysProcAttr, cmd.ExtraFiles = new(m.attributes), []*os.File{far}
+	err = start(cmd)
+	far.Close()
+	if err != nil {
+		return nil, err
+	}
+
+	device, err := receiveDevice(conn, m.timeout)
+	if err != nil {
+		return nil, err
+	}
+	return serve(dir, device, m.timeout)
+}
+
+// receiveDevice reads the tool's first message, which is mounted or an error, and then the descriptor of its mount.
+func receiveDevice(conn *net.UnixConn, timeout time.Duration) (int, error) {
+	if err := conn.SetReadDeadline(time.Now().Add(timeout)); err != nil {
+		return 0, err
+	}
+
+	const longestError = 1024
+	message := make([]byte, longestError)
+	length, err := conn.Read(message)
+	if err != nil {
+		return 0, fmt.Errorf("the mount did not finish: %w", err)
+	}
+	if text := string(message[:length]); text != mounted {
+		return 0, errors.New(text)
+	}
+
+	descriptors, err := network.ReceiveDescriptors(conn)
+	if err != nil {
+		return 0, fmt.Errorf("the mount did not finish: %w", err)
+	}
+	return descriptors[0], nil
+}
+
+const mounted = "mounted"
+
+// RunTool mounts a folder and replaces this process with a command, if args are those with which [Mounter.Start] starts it.
+func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
+	const (
+		leastArgs = 5
+		socket    = 3 // the first extra file
+	)
+	if len(args) < leastArgs || args[1] != toolFlag {
+		return 0, false
+	}
+
+	// Without that socket, this process may not have a mount namespace of its own.
+	if kind, err := unix.GetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_TYPE); err != nil || kind != unix.SOCK_SEQPACKET {
+		fmt.Fprintf(stderr, "raftdiag: only raftdiag stress can use %s\n", toolFlag)
+		return exit.Usage, true
+	}
+	unix.CloseOnExec(socket)
+
+	device, err := mount(args[2])
+	if err != nil {
+		_, _ = unix.Write(socket, []byte(err.Error())) // the runner may have ended
+		return exit.Usage, true
+	}
+
+	// The command must not inherit our capabilities, which belong to a thread.
+	runtime.LockOSThread()
+	_, err = unix.Write(socket, []byte(mounted))
+	err = cmp.Or(err, unix.Sendmsg(socket, []byte{0}, unix.UnixRights(device), nil, 0),
+		unix.Prctl(unix.PR_CAP_AMBIENT, unix.PR_CAP_AMBIENT_CLEAR_ALL, 0, 0, 0))
+
+	// A command that kept the device would keep its mount alive without a server, and could then not even be killed.
+	if err = cmp.Or(err, unix.Close(device)); err == nil {
+		err = syscall.Exec(args[3], args[4:], os.Environ())
+	}
+	fmt.Fprintln(stderr, "raftdiag: start a node on its mount:", err)
+	return exit.Internal, true
+}
+
+// mount returns the descriptor from which the requests for dir are read.
+func mount(dir string) (device int, err error) {
+	// Root's new namespace would pass its mounts on to the host's.
+	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_SLAVE, ""); err != nil {
+		return 0, fmt.Errorf("mounts cannot be made private: %w", err)
+	}
+	if device, err = unix.Open("/dev/fuse", unix.O_RDWR|unix.O_CLOEXEC, 0); err != nil {
+		return 0, fmt.Errorf("/dev/fuse cannot be opened: %w", err)
+	}
+
+	options := fmt.Sprintf("fd=%d,rootmode=%o,user_id=%d,group_id=%d,max_read=%d", device, unix.S_IFDIR, os.Geteuid(), os.Getegid(), longestCall)
+	if err := unix.Mount("raftdiag", dir, "fuse.raftdiag", unix.MS_NOSUID|unix.MS_NODEV, options); err != nil {
+		return 0, fmt.Errorf("FUSE cannot be mounted: %w", err)
+	}
+	return device, nil
+}
