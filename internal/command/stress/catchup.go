@@ -33,7 +33,7 @@ func (r *run) expectCatchUp() error {
 		return err
 	}
 
-	// A node may have missed thousands of writes. One that is slowly getting them is given more time.
+	// A node that is slowly getting what it has missed is given more time.
 	const mostWaits = 4
 	for waits := 1; ; waits++ {
 		var halfway *observation

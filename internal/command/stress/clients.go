@@ -200,6 +200,7 @@ func (c *clients) endWrite(i int, r result) {
 	c.fastest = min(cmp.Or(c.fastest, took), took)
 	w.isNearFault = w.isNearFault || w.began.Before(c.lastFault) || len(c.acks) < c.nearUntil
 	c.acks = append(c.acks, i)
+	c.pace.countSuccess()
 }
 
 // takeNumber returns a new $N.

@@ -110,7 +110,7 @@ func (r *run) checkNoneSucceeded(since time.Time, stopped []*node) error {
 // expectRecovery ends each step.
 func (r *run) expectRecovery(cover coverage) error {
 	// A node returns under the full load, but need not catch up under it.
-	r.clients.pace.easeAfter(r.grace() / 2)
+	r.clients.pace.easeAfter(nearWrites)
 
 	since := time.Now()
 	if err := r.expectWrites(someWrites); err != nil {

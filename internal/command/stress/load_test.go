@@ -45,8 +45,26 @@ func TestRateCapsWrites(t *testing.T) {
 	}
 }
 
+func TestFaultLimitsLoad(t *testing.T) {
+	p := newPace(0, true)
+	for missed := range 3 {
+		p.noteFault(3) // only the first counts
+		if !p.isFull() {
+			t.Errorf("the load is light after %d writes", missed)
+		}
+		p.countSuccess()
+	}
+
+	if p.isFull() || p.countAllowed() != 1 {
+		t.Errorf("%d writers go on", p.countAllowed())
+	}
+	if p.restoreLoad(); !p.isFull() {
+		t.Error("the load stays light")
+	}
+}
+
 func TestSampleIsBounded(t *testing.T) {
-	c, n := &clients{}, &node{hasFound: map[int]bool{}}
+	c, n := &clients{pace: newPace(0, true)}, &node{hasFound: map[int]bool{}}
 	acknowledge := func(count int) {
 		for range count {
 			c.writes = append(c.writes, write{n: len(c.writes), node: n, began: time.Now()})

@@ -79,6 +79,7 @@ func (n *node) isApart() bool { return n.isPaused.Load() || n.isCutOff.Load() }
 func (r *run) recordFault(record journal.Record) {
 	r.journal.Add(record)
 	r.clients.noteFault()
+	r.clients.pace.noteFault(r.Lag)
 }
 
 // start starts nodes, and waits for their first lines.

@@ -72,9 +72,9 @@ func (r *run) observe() error {
 
 func (r *run) observeAll() error { return r.observeFrom(nil) }
 
-// observeUntil is observe for a wait that fails at a deadline.
+// observeUntil is observe for a wait that fails at a deadline. It reads the whole logs a few times before that.
 func (r *run) observeUntil(deadline time.Time) error {
-	if time.Until(deadline) < r.Timeout/2 {
+	if time.Until(deadline) < r.Timeout/2 && time.Since(r.readWholeAt) > r.Timeout/8 {
 		return r.observeAll()
 	}
 	return r.observe()
@@ -119,6 +119,8 @@ func (r *run) observeFrom(from mark) error {
 	if from != nil {
 		seen.needsAudit, r.hasReadWindow = seen.hasBreach, true
 		seen.inherit(earlier)
+	} else {
+		r.readWholeAt = time.Now()
 	}
 	return nil
 }

@@ -134,6 +134,10 @@ func (g *registers) put(n *node, key int) bool {
 	g.pace.limiter.Reserve()
 	r := g.call(journal.Wrote, n, x, g.Timeout)
 
+	if r.ok {
+		g.pace.countSuccess()
+	}
+
 	g.historyMu.Lock()
 	defer g.historyMu.Unlock()
 	g.history[key][i].Ended, g.history[key][i].IsOpen = time.Since(g.origin), !r.ok

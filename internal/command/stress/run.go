@@ -109,6 +109,7 @@ type run struct {
 	seen          *observation // the newest
 	marks         []mark       // the oldest first
 	hasReadWindow bool
+	readWholeAt   time.Time
 	checkedAt     [2]time.Duration // the last two checks of the registers' history, in its time
 
 	readBack   map[int]bool // by $N

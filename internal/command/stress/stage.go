@@ -39,6 +39,7 @@ func (r *run) writeWith(writers int) error {
 
 // keepWriting expects some writes. Fast clients need only milliseconds for those, so they go on for a while.
 func (r *run) keepWriting(count int) error {
+	r.clients.pace.restoreLoad()
 	until := time.Now().Add(r.grace())
 	if err := r.expectWrites(count); err != nil || !r.clients.pace.isFast {
 		return err

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -13,11 +12,14 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 )
 
-// Each writer has one write at a time, so the load falls when the cluster is slow. Overload is no fault of the cluster, and so three
-// more things lower it: slow writes halve the number of writers, an outage leaves one, and so does a recovery that takes long.
+// Overload is no fault of the cluster. Each writer has one write at a time, slow writes halve the number of writers, and an outage
+// leaves one.
+//
+// A fault lands under the full load, which then lasts only for --lag writes. A correct leader may look for the end of a follower's log
+// by one index for each heartbeat, so a node that has missed thousands of writes could need minutes.
 
-// DefaultRate is that of --rate. With the statements, a default run then fills about a quarter of the logs' limit.
-const DefaultRate = 500
+// DefaultRate is that of --rate.
+const DefaultRate = 1000
 
 const (
 	mostWriters     = 6  // that run shell commands
@@ -36,10 +38,11 @@ type pace struct {
 	limiter *rate.Limiter
 	spacing time.Duration // between two writes at the full rate
 
-	easedFrom atomic.Pointer[time.Time] // from when one writer makes a light load; nil for never
-
 	mu       sync.Mutex
 	heldBack int // how many of mostFastWriters must not write, because of slow or failed writes
+
+	isLimited  bool // the full load ends once writesLeft more have succeeded
+	writesLeft int
 }
 
 func newPace(writesPerSecond int, isFast bool) *pace {
@@ -59,13 +62,38 @@ func (p *pace) usualWriters() int {
 
 func (p *pace) allWriters() int { return max(p.usualWriters(), mostWriters) }
 
-func (p *pace) easeAfter(d time.Duration) { p.easedFrom.Store(new(time.Now().Add(d))) }
+// easeAfter leaves a light load, of one writer that rests, once some more writes have succeeded.
+func (p *pace) easeAfter(writes int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.isLimited, p.writesLeft = true, writes
+}
 
-func (p *pace) restoreLoad() { p.easedFrom.Store(nil) }
+func (p *pace) restoreLoad() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.isLimited = false
+}
+
+func (p *pace) countSuccess() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.writesLeft--
+}
 
 func (p *pace) isEased() bool {
-	from := p.easedFrom.Load()
-	return from != nil && time.Now().After(*from)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.isLimited && p.writesLeft <= 0
+}
+
+// noteFault limits the load at the first of several faults.
+func (p *pace) noteFault(lag int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.isLimited {
+		p.isLimited, p.writesLeft = true, lag
+	}
 }
 
 // isFull reports whether clients go on without a rest.
@@ -200,9 +228,9 @@ func (r *run) loadCluster() error {
 		return nil
 	}
 
-	// After a read-back, it takes a few rests until all writers are at work again.
+	// After a read-back, it takes a few rests until all writers are at work again, and queues have formed.
 	if c.pace.isFull() {
-		if err := r.linger(3 * writeInterval); err != nil {
+		if err := r.linger(5 * writeInterval); err != nil {
 			return err
 		}
 		newest, _ = c.lastAcknowledged()
