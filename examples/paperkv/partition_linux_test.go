@@ -16,7 +16,7 @@ import (
 
 var nightly = flag.Bool("nightly", false, "also run the tests that take many minutes")
 
-// A partitionCase is a run of raftdiag stress that has, or may draw, a partition.
+// A partitionCase is a run of raftdiag stress that has, or may draw, a partition or a power loss.
 type partitionCase struct {
 	name, env, flags string
 	nodes            int // 0 for three
@@ -25,12 +25,16 @@ type partitionCase struct {
 
 	user         *syscall.Credential
 	isRestricted bool // it may not create namespaces
+	lacksFUSE    bool
+	usesRequests bool // in place of curl
 }
 
 const (
 	withReads = "--linearizable "
 	staleRead = `UNSAFE Stale read through node\d.* was cut off.*still led term.*put \d+ was acknowledged.*get returned`
 )
+
+var unavailable = regexp.MustCompile(`(namespaces|mounts|FUSE|/dev/fuse) cannot be`)
 
 // TestPartitions needs curl. It does not run beside TestStress, since the clients would starve each other.
 func TestPartitions(t *testing.T) {
@@ -50,10 +54,27 @@ func TestPartitions(t *testing.T) {
 
 	// That seed draws a partition.
 	runAll(t, append(cases,
-		partitionCase{name: "fallback", flags: "--steps random:2,steady --seed 3", isRestricted: true,
+		partitionCase{name: "fallback", flags: "--steps random,steady --seed 7", isRestricted: true,
 			output: `No partitions: namespaces cannot be .* skip .* ok steady .*Not tested: partitions \(namespaces cannot be`},
 		partitionCase{name: "no fallback by name", flags: "--steps bridge", isRestricted: true, code: 64, output: `bridge cannot be staged`},
 	))
+}
+
+func TestPowerLoss(t *testing.T) {
+	const once = "--skip each-leader --steps power-loss"
+	runAll(t, []partitionCase{
+		{name: "synced", env: "READS=linearizable", flags: withReads + once + ",isolate-leader", usesRequests: true,
+			output: `ok power-loss .*OK The cluster passed 3 steps`},
+
+		// A snapshot may have synced the log just before one of these.
+		{name: "unsynced-log", env: "FAULT=unsynced-log", flags: once + ":4", usesRequests: true, code: 3,
+			output: `UNSAFE .*Step: power-loss \(cut the power.*Power loss: node\d lost \d+ writes? to log.jsonl`},
+
+		// That seed draws all-restart and power-loss.
+		{name: "fallback", flags: "--steps random:2,steady --seed 17", lacksFUSE: true,
+			output: `No power loss: .* skip power-loss ok steady .*Not tested: power loss \(`},
+		{name: "no fallback by name", flags: once, lacksFUSE: true, code: 64, output: `power-loss cannot be staged`},
+	})
 }
 
 func TestRandomSteps(t *testing.T) {
@@ -61,11 +82,10 @@ func TestRandomSteps(t *testing.T) {
 		t.Skip("needs -nightly")
 	}
 
-	// Each step ends with an audit of the whole logs, so several short runs take much less time than one with all their steps.
 	for seed := 1; seed <= 4; seed++ {
 		random := func(name string, nodes, seed int) partitionCase {
 			return partitionCase{name: fmt.Sprint(name, ", seed ", seed), env: "READS=linearizable", nodes: nodes,
-				flags: fmt.Sprint(withReads, "--steps random:10 --seed ", seed), output: "OK The cluster passed 12"}
+				flags: fmt.Sprint(withReads, "--steps random:10 --seed ", seed), usesRequests: seed%2 == 0, output: "OK The cluster passed 12"}
 		}
 		runAll(t, []partitionCase{random("three nodes", 3, seed), random("five nodes", 5, 10+seed)})
 	}
@@ -95,7 +115,7 @@ func runAll(t *testing.T, cases []partitionCase) {
 	for _, c := range cases {
 		// Runs with namespaces can share their ports.
 		prefix := "127.0.0.1:2100"
-		if c.isRestricted {
+		if c.isRestricted || c.lacksFUSE {
 			ports = findFreePorts(ports + 1)
 			prefix = fmt.Sprint("127.0.0.1:", ports)
 		}
@@ -109,7 +129,18 @@ func (c partitionCase) check(t *testing.T, dir, prefix string) {
 	if strings.Contains(c.flags, withReads) {
 		args = append(args, "--get", "curl -fs "+prefix+"$I/$K")
 	}
+	if c.usesRequests {
+		args = append(args[:3], "--put", "POST http://"+prefix+"$I/$K $V", "--get", "GET http://"+prefix+"$I/$K", "--rate", "200")
+	}
 	args = append(args, strings.Fields(c.flags)...)
+
+	// In a mount namespace of its own, another device takes the place of FUSE. Where there can be none, power loss is unavailable anyway.
+	const withoutFUSE = `{ [ ! -e /dev/fuse ] || mount --bind /dev/null /dev/fuse; } && exec "$@"`
+	if c.lacksFUSE && exec.Command("unshare", "-Urm", "true").Run() == nil {
+		args = append([]string{"unshare", "-Urm", "sh", "-c", withoutFUSE, "sh"}, args...)
+	} else if c.lacksFUSE && os.Geteuid() == 0 {
+		t.Skip("FUSE can be hidden from root only in a namespace")
+	}
 
 	attributes := &syscall.SysProcAttr{Credential: c.user}
 	if c.isRestricted && exec.Command("unshare", "-Ur", "true").Run() == nil {
@@ -126,7 +157,7 @@ func (c partitionCase) check(t *testing.T, dir, prefix string) {
 
 	output, err := stress.CombinedOutput()
 	words := strings.Join(strings.Fields(string(output)), " ")
-	if !c.isRestricted && strings.Contains(words, "namespaces cannot be") {
+	if !c.isRestricted && !c.lacksFUSE && unavailable.MatchString(words) {
 		t.Skip(words)
 	}
 	if !regexp.MustCompile(c.output).MatchString(words) || stress.ProcessState.ExitCode() != c.code {

@@ -86,11 +86,12 @@ func (r *Raft) handleAppendReply(peer int, args AppendEntriesArgs, reply AppendE
 	}
 
 	// Replies may arrive out of order, so neither index moves back past a match.
-	isCatchingUp := false
+	next, isCatchingUp := r.nextIndex[peer], false
 	switch {
 	case r.fault.affects(ignoredAcks, args):
 	case !reply.Success:
-		r.nextIndex[peer] = max(r.matchIndex[peer]+1, min(r.nextIndex[peer], args.PrevLogIndex))
+		r.nextIndex[peer] = max(r.matchIndex[peer]+1, min(next, args.PrevLogIndex))
+		isCatchingUp = r.nextIndex[peer] < next
 	case match > r.matchIndex[peer]:
 		r.matchIndex[peer] = match
 		r.nextIndex[peer] = match + 1

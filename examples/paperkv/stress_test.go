@@ -23,6 +23,7 @@ type stressCase struct {
 	steps, screen string
 	code          int
 	timeout       string // shorter than the default, where the case waits for its end
+	usesRequests  bool   // in place of curl
 }
 
 // TestStress needs curl.
@@ -35,16 +36,21 @@ func TestStress(t *testing.T) {
 	slots := make(chan struct{}, 4)
 	ports := 2000 + rand.N(1000)
 	for _, c := range []stressCase{
-		{noFault, "", `^OK The cluster passed (18 steps.*Not tested:|16 steps.*Not tested: partitions \((namespaces cannot|only Linux).*\);) ` +
-			`disk faults and stale reads(\.|; the final|; some reads)`,
-			0, ""},
-		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Repeat: .*all-restart`, 3, ""},
-		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, ""},
-		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Repeat: .*stale-leader`, 3, ""},
-		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*(Step:|acknowledged in) deposed-leader`, 3, ""},
-		{lazyCatchUp, "steady,idle", `^IMPAIRED .*while no client writes`, 1, "15s"},
-		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Likely cause: node \d received a snapshot.*loads a received snapshot`, 3, ""},
-		{blockedHandler, "steady", `^DOWN No write succeeded .*H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},
+		{noFault, "", `^OK The cluster passed (19 steps.*a second.*Not tested: torn writes, disk errors|` +
+			`1[678] steps.*Not tested: (partitions|power loss) \((namespaces cannot|only Linux|/dev/fuse|FUSE|mounts cannot).*) ` +
+			`and stale reads(\.|; the final|; some reads)`,
+			0, "", true},
+		{uncheckedVote, "lagging-voter:2", `^UNSAFE .*voted for.*Repeat: .*lagging-voter`, 3, "", true},
+		{rejectedCommit, "stale-leader", `^UNSAFE .*on an append that it rejected`, 3, "", false},
+		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Repeat: .*all-restart`, 3, "", false},
+		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, "", false},
+		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Repeat: .*stale-leader`, 3, "", false},
+		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*(Step:|acknowledged in) deposed-leader`, 3, "", false},
+		{lazyCatchUp, "steady,idle", `^IMPAIRED .*while no client writes`, 1, "15s", false},
+		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Likely cause: node \d received a snapshot.*loads a received snapshot`,
+			3, "", false},
+		{blockedHandler, "steady", `^DOWN No write succeeded .*H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`,
+			1, "15s", false},
 	} {
 		slots <- struct{}{}
 		ports = findFreePorts(ports + 1)
@@ -62,9 +68,15 @@ var repeatLine = regexp.MustCompile(`(?m)^Repeat: raftdiag (.*)$`)
 // check runs the case, and wants the same answer from the folder that it keeps, and from the line that repeats it.
 func (c stressCase) check(t *testing.T, raftdiag, procfile, address string) {
 	logs, url := t.TempDir(), address+"$I/$K"
+	put, get := "curl -fs "+url+" -d $V", "curl -fs "+url
+	if c.usesRequests {
+		put, get = "POST http://"+url+" $V", "GET http://"+url
+	}
+
+	// At the full rate, the clusters would starve each other.
 	screen := c.expect(t, exec.CommandContext(t.Context(), raftdiag, "stress", procfile, "--out", logs, "--steps", c.steps,
 		"--timeout", cmp.Or(c.timeout, "30s"), "--lag", fmt.Sprint(snapshotEntries),
-		"--put", "curl -fs "+url+" -d $V", "--get", "curl -fs "+url))
+		"--rate", "100", "--put", put, "--get", get))
 
 	analyze := command(t, raftdiag, "analyze", logs)
 	if again, err := analyze.Output(); !bytes.Equal(again, screen) || analyze.ProcessState.ExitCode() != c.code {

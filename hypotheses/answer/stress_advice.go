@@ -85,13 +85,15 @@ func adviseOnNoWrites(run *model.StressRun, byHand string, quotesError bool) str
 }
 
 func adviseOnLoss(run *model.StressRun) string {
+	hasUndoneWrites := slices.ContainsFunc(run.PowerLoss, func(d model.StressDisk) bool { return len(d.Files) > 0 })
+
 	switch loss := run.FirstLost; {
+	case run.Step == journal.PowerLossStep && hasUndoneWrites:
+		return "Run --steps all-restart, which keeps unsynced writes. If that passes, check that each node syncs an entry before it " +
+			"acknowledges that, to the leader or to a client."
 	case loss != nil && !loss.WasFound && loss.SentTo != "":
 		return "Follow that write through " + journal.NodeOf(loss.SentTo) + ", from its arrival and any forwarding to the reply. " +
 			"No read has found it, so it may have succeeded without a commit."
-	case run.Step == journal.PowerLossStep && slices.ContainsFunc(run.PowerLoss, func(d model.StressDisk) bool { return len(d.Files) > 0 }):
-		return "Check that each node syncs an entry before it acknowledges that, to the leader or to a client. " +
-			"To rule out the restart itself, run the step all-restart."
 	case run.Shrunk == nil && len(run.Passed) > 1:
 		return "Repeat the run with --shrink, to find the steps that lose a write."
 	case run.Lacking != "":

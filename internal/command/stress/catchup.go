@@ -43,6 +43,12 @@ func (r *run) expectCatchUp() error {
 				halfway = r.seen
 			}
 			ahead := filter(r.nodes, func(n *node) bool { return r.seen.progress[n].reached() > goal })
+
+			// A node may look stalled in a window only because that lacks its earlier lines.
+			restsOnWindow := r.seen.isWindow && len(r.seen.faulty) > 0 && !includesFollower(len(ahead)) && len(r.listBehind(goal)) > 0
+			if err == nil && restsOnWindow {
+				err = r.observeAll()
+			}
 			return r.listBehind(goal), len(r.seen.faulty) > 0 || includesFollower(len(ahead)), err
 		})
 

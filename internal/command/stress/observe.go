@@ -17,7 +17,8 @@ import (
 
 // An observation is what the logs show so far.
 type observation struct {
-	end mark
+	end      mark
+	isWindow bool
 
 	hasBreach  bool   // by the whole logs
 	rule       string // of the first breach
@@ -82,7 +83,7 @@ func (r *run) observeUntil(deadline time.Time) error {
 
 func (r *run) observeFrom(from mark) error {
 	earlier := r.seen
-	seen := &observation{end: r.measureLogs(), progress: map[*node]progress{}, hasRaftLine: map[*node]bool{}}
+	seen := &observation{end: r.measureLogs(), isWindow: from != nil, progress: map[*node]progress{}, hasRaftLine: map[*node]bool{}}
 	r.seen = seen
 
 	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}

@@ -12,9 +12,9 @@ import (
 
 // These are in bytes of all logs together.
 const (
-	mostReadWhole = 2 << 20
-	windowOverlap = 512 << 10
-	markInterval  = 128 << 10
+	mostReadWhole = 512 << 10
+	windowOverlap = 48 << 10
+	markInterval  = 16 << 10
 )
 
 // A mark has the sizes of the logs at one moment, so that a window covers the same time in each. The nil mark is their beginning.
