@@ -17,8 +17,9 @@ import (
 
 // An observation is what the logs show so far.
 type observation struct {
-	end      mark
-	isWindow bool
+	end        mark
+	isWindow   bool
+	returnedAt map[*node]int64 // of each node, at that time
 
 	hasBreach  bool   // by the whole logs
 	rule       string // of the first breach
@@ -45,10 +46,7 @@ type observation struct {
 }
 
 // progress has the highest indexes that a node has logged since it returned.
-type progress struct {
-	since                      int64 // the node's returnedAt
-	stored, committed, applied model.Index
-}
+type progress struct{ stored, committed, applied model.Index }
 
 func (p progress) reached() model.Index { return max(p.stored, p.committed) }
 
@@ -84,13 +82,14 @@ func (r *run) observeUntil(deadline time.Time) error {
 func (r *run) observeFrom(from mark) error {
 	earlier := r.seen
 	seen := &observation{end: r.measureLogs(), isWindow: from != nil, progress: map[*node]progress{}, hasRaftLine: map[*node]bool{}}
-	r.seen = seen
+	seen.returnedAt, r.seen = map[*node]int64{}, seen
 
 	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}
 	o.Allowed = r.Allowed
 	var traces []string
 	for _, n := range r.nodes {
 		traces = append(traces, journal.ListSegments(r.Dir, n.name)...)
+		seen.returnedAt[n] = n.returnedAt
 		size := seen.end[n].bytes - from[n].bytes
 		o.Held = append(o.Held, parser.Held{Name: n.log.file.Name(), Size: size, Written: time.Now(),
 			Open: func() io.ReadSeekCloser { return section{io.NewSectionReader(n.log.file, from[n].bytes, size)} }})
@@ -156,7 +155,6 @@ func (o *observation) follow(n *node, skipped int64, next func(*model.Event)) fu
 		}
 
 		p := o.progress[n]
-		p.since = n.returnedAt
 		switch isSent := e.Kind == model.Sent || e.Kind == model.HandedOver; {
 		case e.Kind == model.Committed:
 			p.committed = max(p.committed, e.Commit, e.Last)

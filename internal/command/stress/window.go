@@ -71,11 +71,11 @@ func (o *observation) inherit(earlier *observation) {
 	}
 
 	for n, before := range earlier.progress {
-		if before.since != n.returnedAt {
+		if earlier.returnedAt[n] != n.returnedAt {
 			continue
 		}
 		now := o.progress[n]
-		o.progress[n] = progress{since: before.since, stored: max(now.stored, before.stored),
+		o.progress[n] = progress{stored: max(now.stored, before.stored),
 			committed: max(now.committed, before.committed), applied: max(now.applied, before.applied)}
 		o.commit = max(o.commit, before.committed)
 	}
