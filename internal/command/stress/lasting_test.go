@@ -23,6 +23,7 @@ func lasting(command string) func(*Options) {
 
 func TestLastingClientsAreChecked(t *testing.T) {
 	sweep.OnlyFull(t)
+	t.Parallel()
 	withPut := func(put string) func(*Options) { return lasting(strings.Replace(fileClient, "PUT", put, 1)) }
 	const store = "echo $value >$key"
 

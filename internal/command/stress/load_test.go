@@ -125,23 +125,25 @@ func TestPartOfHistoryHasItsPuts(t *testing.T) {
 // The logs grow beyond mostReadWhole in the first step, so that later ones read windows.
 func TestWindowsMissNoBreach(t *testing.T) {
 	sweep.OnlyFull(t)
+	t.Parallel()
 	const (
-		noise = `for i in 1 2 3 4 5 6; do yes "some line of a request that has nothing to do with consensus" | head -n 3000; sleep 0.1; done; `
+		noise = `for i in 1 2 3 4 5 6; do yes "some line of a request that has nothing to do with consensus" | head -n 700; sleep 0.1; done; `
 		start = `log() { echo "$(date -u +%FT%TZ) $1 node=$I $2"; }; `
 		first = `log "starting node" "term=0 last_index=0 voters=[1,2,3]"; `
 	)
-	leads := func(id, term int) string {
-		return fmt.Sprintf(`[ $I != %d ] || log "role changed" "role=leader term=%d"; `, id, term)
+	votesFor := func(peer int) string {
+		return fmt.Sprintf(`[ $I != 1 ] || { log "received message" "peer=%d type=RequestVote term=1 last_log_index=0 last_log_term=0"; `+
+			`log "sending message" "peer=%[1]d type=RequestVoteReply term=1 granted=true"; }; `, peer)
 	}
 	afterRestart := func(lines string) string {
-		return start + `if mkdir "$DATA/seen" 2>&-; then ` + first + leads(1, 1) + noise + `: >ready$I; else ` +
+		return start + `if mkdir "$DATA/seen" 2>&-; then ` + first + votesFor(2) + noise + `: >ready$I; else ` +
 			strings.Replace(first, "term=0", "term=1", 1) + lines + "fi; " + mockNode
 	}
 	const write = "[ -e ready1 ] && [ -e ready2 ] && [ -e ready3 ]"
 
 	checkOutcomes(t, map[string]mockCase{
-		"healthy": {node: afterRestart(leads(2, 2)), write: write, steps: "steady,all-restart,steady", timeout: ample / 2, outcome: passed},
-		"across windows": {node: afterRestart(leads(2, 1)), write: write, steps: "steady,all-restart,steady", timeout: ample / 2,
+		"healthy": {node: afterRestart(votesFor(2)), write: write, steps: "steady,all-restart", timeout: ample / 2, outcome: passed},
+		"across windows": {node: afterRestart(votesFor(3)), write: write, steps: "steady,all-restart", timeout: ample / 2,
 			outcome: model.StressBreach},
 	})
 }

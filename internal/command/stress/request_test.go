@@ -173,6 +173,7 @@ func (s *mockStore) serve(t *testing.T, more func(*Options)) func(*Options) {
 
 func TestRequestsAreChecked(t *testing.T) {
 	sweep.OnlyFull(t)
+	t.Parallel()
 	plain, checked := func(*Options) {}, func(o *Options) { o.IsLinearizable = true }
 	isFirst := true
 	losesFirst := func(string) (isLost bool) {

@@ -14,9 +14,9 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-func drawSteps(t *testing.T, list string, seed uint64) []Step {
+func drawSteps(t *testing.T, list string, seed uint64, skipped ...string) []Step {
 	steps, err := ParseSteps(strings.Split(list, ","), false)
-	if err != nil || !DrawSteps(steps, seed) {
+	if err != nil || !DrawSteps(steps, seed, skipped...) {
 		t.Fatal(err)
 	}
 	return steps
@@ -24,8 +24,13 @@ func drawSteps(t *testing.T, list string, seed uint64) []Step {
 
 // A seed in a bug report must give the same steps on any machine.
 func TestSeedRepeatsSteps(t *testing.T) {
-	if got := joinSteps(drawSteps(t, "steady,random:3", 3)); got != "steady,deposed-leader,one-way,one-way" {
+	if got := joinSteps(drawSteps(t, "steady,random:3", 3)); got != "steady,concurrent,stale-leader,bridge" {
 		t.Errorf("got %s", got)
+	}
+
+	// These are the steps of 0.12.
+	if got := joinSteps(drawSteps(t, "steady,random:3", 3, "power-loss")); got != "steady,deposed-leader,one-way,one-way" {
+		t.Errorf("got %s without power-loss", got)
 	}
 }
 

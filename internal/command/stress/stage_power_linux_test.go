@@ -12,6 +12,7 @@ import (
 
 func TestPowerLossOutcomes(t *testing.T) {
 	sweep.OnlyFull(t)
+	t.Parallel()
 	if _, err := disk.FindMounter(func(cmd *exec.Cmd) (func(), error) {
 		g, err := startGroup(cmd, io.Discard)
 		return func() { g.closeAfter(ample) }, err
