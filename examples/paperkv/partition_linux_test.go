@@ -85,7 +85,8 @@ func TestRandomSteps(t *testing.T) {
 	for seed := 1; seed <= 4; seed++ {
 		random := func(name string, nodes, seed int) partitionCase {
 			return partitionCase{name: fmt.Sprint(name, ", seed ", seed), env: "READS=linearizable", nodes: nodes,
-				flags: fmt.Sprint(withReads, "--steps random:10 --seed ", seed), usesRequests: seed%2 == 0, output: "OK The cluster passed 12"}
+				flags: fmt.Sprint(withReads, "--steps random:10 --seed ", seed), usesRequests: seed%2 == 0,
+				output: "OK The cluster passed 12"}
 		}
 		runAll(t, []partitionCase{random("three nodes", 3, seed), random("five nodes", 5, 10+seed)})
 	}

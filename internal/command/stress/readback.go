@@ -49,8 +49,8 @@ func (r *run) expectReads(since time.Time, cover coverage) error {
 		served = filter(r.nodes, func(n *node) bool { return markers[n].ok || slices.Contains(served, n) })
 	}
 
-	f := fail(model.StressUnreliable, "Reads through %s found recent writes, and stopped succeeding before the read-back ended, in each of %d "+
-		"attempts. That proves no loss.", phrase.List(namesOf(served)), mostReadings)
+	f := fail(model.StressUnreliable, "Reads through %s found recent writes, and stopped succeeding before the read-back ended, "+
+		"in each of %d attempts. That proves no loss.", phrase.List(namesOf(served)), mostReadings)
 	f.Nodes = namesOf(served)
 	return f
 }

@@ -52,7 +52,8 @@ func (c *clients) callHTTP(q request, isWrite bool, limit time.Duration) respons
 		}
 
 		next, err := reply.Location()
-		if isFollowed := err == nil && next.Scheme == "http" && followsRedirect(reply.StatusCode, isWrite); !isFollowed || redirects == mostRedirects {
+		isFollowed := err == nil && next.Scheme == "http" && followsRedirect(reply.StatusCode, isWrite)
+		if !isFollowed || redirects == mostRedirects {
 			return describeReply(reply.StatusCode, body)
 		}
 

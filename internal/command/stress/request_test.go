@@ -115,22 +115,18 @@ func TestRequestEndings(t *testing.T) {
 	}
 }
 
-// A mockStore serves the clients of all nodes, as long as none of them is needed.
+// A mockStore serves the clients of all nodes, whether those run or not.
 type mockStore struct {
 	mu     sync.Mutex
 	values map[string]string
 
-	isLost    func(key string) bool
-	isCached  bool // a key keeps its first value
-	delay     time.Duration
-	open      atomic.Int32
-	mostQueue atomic.Int32
+	isLost   func(key string) bool
+	isCached bool // a key keeps its first value
+	delay    time.Duration
 }
 
 func (s *mockStore) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
-	s.mostQueue.Store(max(s.mostQueue.Load(), s.open.Add(1)))
-	defer s.open.Add(-1)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -146,7 +142,7 @@ func (s *mockStore) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// serve returns the edit that makes a case use the store. No command names its port, which is in use.
+// serve returns the edit that makes a case use the store.
 func (s *mockStore) serve(t *testing.T, more func(*Options)) func(*Options) {
 	s.values = map[string]string{}
 	var isOpen atomic.Bool
@@ -186,7 +182,8 @@ func TestRequestsAreChecked(t *testing.T) {
 		"lost":    {edit: (&mockStore{isLost: losesFirst}).serve(t, plain), outcome: model.StressLost, timeout: ample / 2},
 		"stale":   {edit: (&mockStore{isCached: true}).serve(t, checked), steps: "steady", timeout: short, outcome: model.StressNonlinearizable},
 
-		"slow": {edit: (&mockStore{delay: 400 * time.Millisecond}).serve(t, plain), steps: "steady,all-restart", timeout: 2 * short, outcome: passed},
+		"slow": {edit: (&mockStore{delay: 400 * time.Millisecond}).serve(t, plain), steps: "steady,all-restart", timeout: 2 * short,
+			outcome: passed},
 	})
 }
 

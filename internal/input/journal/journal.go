@@ -59,7 +59,7 @@ const (
 	Got        Kind = "get"         // the same; OK says that it showed the state of the key, and N is the value, if there was one
 	Dumped     Kind = "stacks"      // Nodes, Summary; the runner sent SIGQUIT, so the dump is no crash
 	Failed     Kind = "failed"      // as Ended, which repeats it once the stacks are taken and the nodes are stopped
-	Ended      Kind = "ended"       // Outcome, ReadBack, Rate, Untested; if it failed, Summary, Output, Nodes, Line, Writes, Lacking, Witness, Data
+	Ended      Kind = "ended"       // Outcome, ReadBack, Rate, Untested; if it failed, Summary and the other fields that follow Outcome
 	Shrunk     Kind = "shrunk"      // Shrink; it follows the end
 
 	// MajorityStopped says that its Nodes are confirmed to be stopped. No write may begin and succeed until one of them returns.

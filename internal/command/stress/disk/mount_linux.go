@@ -163,7 +163,8 @@ func mount(dir string) (device int, err error) {
 		return 0, fmt.Errorf("/dev/fuse cannot be opened: %w", err)
 	}
 
-	options := fmt.Sprintf("fd=%d,rootmode=%o,user_id=%d,group_id=%d,max_read=%d", device, unix.S_IFDIR, os.Geteuid(), os.Getegid(), longestCall)
+	options := fmt.Sprintf("fd=%d,rootmode=%o,user_id=%d,group_id=%d,max_read=%d",
+		device, unix.S_IFDIR, os.Geteuid(), os.Getegid(), longestCall)
 	if err := unix.Mount("raftdiag", dir, "fuse.raftdiag", unix.MS_NOSUID|unix.MS_NODEV, options); err != nil {
 		return 0, fmt.Errorf("FUSE cannot be mounted: %w", err)
 	}

@@ -43,7 +43,8 @@ func serve(dir string, device int, timeout time.Duration) (*Disk, error) {
 		MountOptions: fuse.MountOptions{MaxWrite: longestCall, DisableSplice: true, DisabledCapabilities: fuse.CAP_PASSTHROUGH, Logger: quiet}}
 
 	d := &Disk{dir: dir, timeout: timeout, room: mostKept, files: map[uint64]*file{}, ended: make(chan struct{})}
-	server, err := fuse.NewServer(fs.NewNodeFS(&node{root.(*fs.LoopbackNode), d}, options), fmt.Sprint("/dev/fd/", device), &options.MountOptions)
+	files := fs.NewNodeFS(&node{root.(*fs.LoopbackNode), d}, options)
+	server, err := fuse.NewServer(files, fmt.Sprint("/dev/fd/", device), &options.MountOptions)
 	if err != nil {
 		return nil, fmt.Errorf("FUSE cannot be served: %w", err)
 	}
@@ -110,7 +111,9 @@ func (n *node) Fsync(_ context.Context, handle fs.FileHandle, _ uint32) syscall.
 }
 
 // CopyFileRange makes the kernel read and write.
-func (n *node) CopyFileRange(context.Context, fs.FileHandle, uint64, *fs.Inode, fs.FileHandle, uint64, uint64, uint64) (uint32, syscall.Errno) {
+func (n *node) CopyFileRange(context.Context, fs.FileHandle, uint64, *fs.Inode, fs.FileHandle, uint64, uint64, uint64) (
+	uint32, syscall.Errno,
+) {
 	return 0, syscall.ENOSYS
 }
 
