@@ -106,7 +106,16 @@ func (r *run) stageStaleLeader(x roles) error {
 	if err := r.start(x.followers...); err != nil {
 		return err
 	}
-	return r.bringBack((*run).start, x.leader)
+
+	// One write tells the new leader its commit index. Each further one may cause a snapshot, which it would send in place of an append.
+	if err := r.expectWrites(1); err != nil {
+		return err
+	}
+	defer r.clients.useWriters(0)()
+	if err := r.start(x.leader); err != nil {
+		return err
+	}
+	return r.linger(r.grace() / 4) // for a heartbeat
 }
 
 // strandLeader leaves the leader down with entries that no other node has, and the others committing without it.
