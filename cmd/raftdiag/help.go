@@ -67,7 +67,7 @@ var commonFlags = map[string][]string{
 	"merge":    {"full", "output", "fail-on", "scan"},
 	"run":      {"trace", "logs", "output", "full"},
 	"scan":     {"output", "parts", "under", "keep-lines"},
-	"stress":   {"put", "get", "client", "trace", "steps", "from"},
+	"stress":   {"put", "get", "client", "trace", "steps"},
 	"timeline": {"index", "group", "columns", "since", "until"},
 	"watch":    {"until", "serve", "output"},
 }

@@ -52,7 +52,7 @@ func newStress() *cobra.Command {
 	var f stressFlags
 	cmd := &cobra.Command{
 		Use:   "stress PROCFILE --put COMMAND --get COMMAND",
-		Short: "Put your cluster through kills, partitions and power loss, and diagnose the first failure",
+		Short: "Put your cluster through kills, pauses and partitions, and diagnose the first failure",
 		Long: fmt.Sprintf(`stress starts the nodes of a Procfile, which has a line NAME: COMMAND for each, and
 runs these steps while clients write test data.
 
@@ -70,10 +70,10 @@ Each command gets $I, the position of a node from 1. A node gets $DATA, a new fo
 that survives its restarts. Clients get a new key $K and value $V for each write.
 They are one of these, of which the first two make hundreds of writes a second:
 
-  requests   --put and --get are METHOD http://URL BODY. Only a 2xx is a success.
-  --client   keeps running. It reads "put KEY VALUE" or "get KEY" on each line, and
-             answers "ok", "ok VALUE", "none" or "error TEXT".
-  commands   --put exits with 0 only if it succeeded, and --get prints the value.
+  requests  --put and --get are METHOD http://URL BODY. Only a 2xx succeeds.
+  --client  keeps running. It reads "put KEY VALUE" or "get KEY" on each line,
+            and answers "ok", "ok VALUE", "none" or "error TEXT".
+  commands  --put exits with 0 only on success, and --get prints the value.
 
 For other services, --write and --read get a new number $N, and exit with 0 on success.
 

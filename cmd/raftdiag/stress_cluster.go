@@ -44,7 +44,7 @@ const mostRate = 1_000_000
 func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.put, "put", "", "`COMMAND` or HTTP request that sets the key $K to $V through node $I")
 	flags.StringVar(&c.get, "get", "", "`COMMAND` or HTTP request that gives the value of $K through node $I")
-	flags.StringVar(&c.client, "client", "", "in place of both: `COMMAND` that keeps running, and answers puts and gets through node $I")
+	flags.StringVar(&c.client, "client", "", "in place of both: a lasting client `COMMAND`")
 	flags.IntVar(&c.rate, "rate", stress.DefaultRate, "the highest `NUMBER` of writes a second")
 	flags.StringVar(&c.write, "write", "", "in place of --put: `COMMAND` or request that writes $N through node $I")
 	flags.StringVar(&c.read, "read", "", "in place of --get: `COMMAND` or request that succeeds if node $I has the write $N")

@@ -70,7 +70,7 @@ func AllSteps() []Step {
 		allRestart,
 		cutting("isolate-leader", "cuts the leader off, writes, and heals", isolate(leader)),
 		cutting("isolate-follower", "cuts a follower off, writes, and heals", isolate(follower)),
-		{Name: journal.PowerLossStep, Does: "kills all nodes, undoes their unsynced writes, and starts them", cutsPower: true,
+		{Name: journal.PowerLossStep, Does: "kills all nodes, undoes unsynced writes, and starts them", cutsPower: true,
 			stage: (*run).stagePowerLoss},
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -120,6 +121,27 @@ func TestUndo(t *testing.T) {
 	said := fmt.Sprint(loss)
 	if !strings.Contains(said, "{fsync 1 true}") || !strings.Contains(said, "{renamed 1 false}") || strings.Contains(said, "deleted") {
 		t.Errorf("got %s", said)
+	}
+}
+
+// The test keeps its own user, under an ID that has no privileges.
+func TestUndoWithoutRoot(t *testing.T) {
+	if _, err := findMounter(); err != nil || os.Geteuid() != 0 {
+		t.Skip("TestUndo shows it, or FUSE is unavailable: ", err)
+	}
+
+	const user = 1000
+	cmd := exec.Command(must(os.Executable()), "-test.v", "-test.run=^TestUndo$")
+	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWUSER,
+		UidMappings: []syscall.SysProcIDMap{{ContainerID: user, Size: 1}},
+		GidMappings: []syscall.SysProcIDMap{{ContainerID: user, HostID: os.Getegid(), Size: 1}}}
+
+	output, err := cmd.CombinedOutput()
+	if cmd.Process == nil || strings.Contains(string(output), " cannot be ") {
+		t.Skipf("%v: %s", err, output)
+	}
+	if !strings.Contains(string(output), "--- PASS") {
+		t.Errorf("%v: %s", err, output)
 	}
 }
 

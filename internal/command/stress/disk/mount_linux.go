@@ -146,7 +146,13 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 		unix.Prctl(unix.PR_CAP_AMBIENT, unix.PR_CAP_AMBIENT_CLEAR_ALL, 0, 0, 0))
 
 	// A command that kept the device would keep its mount alive without a server, and could then not even be killed.
-	if err = cmp.Or(err, unix.Close(device)); err == nil {
+	err = cmp.Or(err, unix.Close(device))
+
+	// Until its first stat, the kernel takes the folder for root's. It refuses writes there if the user namespace has no root.
+	if err == nil {
+		_, err = os.Stat(args[2])
+	}
+	if err == nil {
 		err = syscall.Exec(args[3], args[4:], os.Environ())
 	}
 	fmt.Fprintln(stderr, "raftdiag: start a node on its mount:", err)
