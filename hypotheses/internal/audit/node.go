@@ -41,6 +41,7 @@ type process struct {
 	term        sighting // the highest of its lines, pre-votes apart
 	heardTerm   int64    // the highest that it has received, pre-votes apart
 	usedTerm    sighting // the highest with which it has sent or answered an append
+	ledTerm     sighting // the highest with which it has sent a leader's message
 	savedTerm   sighting // the last that a trace shows it to save
 	highest     int64    // the highest index that it can know of
 
@@ -48,8 +49,8 @@ type process struct {
 	follower
 	applier
 	snapshots
-	reign       *reign // nil unless it leads
-	lastReign   *reign
+	tenure      *tenure // nil unless it leads
+	lastTenure  *tenure
 	laterWrites int      // see takeWrite
 	ledCommit   sighting // the highest commit index that it had as a leader
 	hasSpoken   bool     // see checkTermKept
@@ -66,7 +67,7 @@ type link struct {
 
 	match sighting // of the newest Progress row; see isLeftBehind
 
-	// These are upper bounds, within the present reign.
+	// These are upper bounds, within the present tenure.
 	offered, accepted        int64
 	unanswered               int
 	lastOffer, lastRejection timeline.Proof
@@ -125,6 +126,10 @@ func (r *run) readLog(lane *timeline.Lane) {
 }
 
 func (n *node) visit(l *line) {
+	if n.tenure != nil && l.at.I >= n.tenure.End {
+		n.tenure = nil
+	}
+
 	switch l.Kind {
 	case model.Sent:
 		if l.From == n.id && l.To != 0 {
@@ -167,7 +172,7 @@ func (n *node) visit(l *line) {
 		n.loadedAt = max(n.loadedAt, l.index(), int64(l.Snapshot))
 		n.forgetLog()
 	case model.Stopped:
-		n.reign, n.settled = nil, min(n.settled, l.at.I)
+		n.tenure, n.settled = nil, min(n.settled, l.at.I)
 	}
 }
 
@@ -229,8 +234,8 @@ func (n *node) visitReceipt(l *line, k *link) {
 // enterTerm notes a line with a higher term. The node may step down at any time after it, so its later lines are no leader's.
 func (n *node) enterTerm(l *line) {
 	n.term, n.topTerm = sighting{l.term(), l.at}, max(n.topTerm, l.term())
-	if n.reign != nil && n.reign.term < l.term() {
-		n.reign = nil
+	if n.tenure != nil && n.tenure.term < l.term() {
+		n.tenure = nil
 	}
 }
 
@@ -238,16 +243,8 @@ func (n *node) visitRole(l *line) {
 	switch {
 	case l.Role == model.Leader:
 		n.mostLast = unbounded
-		n.claimed, n.claimsLead = l.term(), true
 		n.noteClaim(l)
-	case l.Role == model.UnknownRole:
-	case n.reign != nil && (l.term() >= n.reign.term || l.term() == unknown):
-		n.reign, n.claimsLead = nil, false
-	default:
-		n.claimsLead = false
-	}
-
-	if l.Role == model.Candidate && l.term() > n.heardTerm {
+	case l.Role == model.Candidate && l.term() > n.heardTerm:
 		n.ownTerm = l.term()
 	}
 }
