@@ -70,7 +70,7 @@ const shortestWait = 500 * time.Millisecond
 func adviseOnNoWrites(run *model.StressRun, byHand string, quotesError bool) string {
 	switch {
 	case run.Acknowledged == 0 && len(run.Stopped) > 0:
-		return byHand + " If the cluster needs all nodes for its first start, omit late-start from --steps."
+		return byHand + " If the cluster needs all nodes for its first start, pass --skip late-start."
 	case run.Acknowledged == 0:
 		return byHand
 	case 0 < run.SlowestFailure && run.SlowestFailure < shortestWait:
@@ -85,7 +85,12 @@ func adviseOnNoWrites(run *model.StressRun, byHand string, quotesError bool) str
 }
 
 func adviseOnLoss(run *model.StressRun) string {
+	hasUndoneWrites := slices.ContainsFunc(run.PowerLoss, func(d model.StressDisk) bool { return len(d.Files) > 0 })
+
 	switch loss := run.FirstLost; {
+	case run.Step == journal.PowerLossStep && hasUndoneWrites:
+		return "Run --steps all-restart, which keeps unsynced writes. If that passes, check that each node syncs an entry before it " +
+			"acknowledges that, to the leader or to a client."
 	case loss != nil && !loss.WasFound && loss.SentTo != "":
 		return "Follow that write through " + journal.NodeOf(loss.SentTo) + ", from its arrival and any forwarding to the reply. " +
 			"No read has found it, so it may have succeeded without a commit."

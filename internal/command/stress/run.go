@@ -11,12 +11,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/command/stress/disk"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
@@ -35,10 +37,14 @@ type Options struct {
 	UsesHostNetwork bool  // the run gets no network namespace of its own
 	SharedPorts     []int // are no node's, so they may be in use on the host
 
-	Write, Read, Setup, Build string // shell commands; only Write is required
-	HasKeys                   bool   // Write and Read are those of --put and --get
+	Write, Read  string // shell commands or requests; only Write is required
+	Setup, Build string // shell commands
+	HasKeys      bool   // Write and Read are those of --put and --get
+	IsLasting    bool   // both are the command of --client; needs HasKeys
+	Rate         int    // the most writes a second; 0 for DefaultRate
 
 	Steps   []Step
+	Skipped []string      // the names that --skip has removed from them
 	Lag     int           // the writes that a follower misses in long-lag
 	Timeout time.Duration // of each wait
 	Formats *parser.Described
@@ -56,12 +62,17 @@ type Options struct {
 	home      *network.Network // where nodes and clients run outside of partitions; nil for the host's network
 }
 
-// A Command is one of the user's shell commands, with its flag or its label in the Procfile.
+// A Command is one of the user's commands, with its flag or its label in the Procfile.
 type Command struct{ Name, Text string }
 
 const buildFlag = "--build"
 
 func (c Command) isOfProcess() bool { return strings.HasSuffix(c.Name, ":") }
+
+// IsRequest reports whether no shell runs the command.
+func (c Command) IsRequest() bool {
+	return slices.Contains([]string{"--put", "--get", "--write", "--read"}, c.Name) && isRequest(c.Text)
+}
 
 // ListCommands returns all that a run executes.
 func (o *Options) ListCommands() []Command {
@@ -71,7 +82,7 @@ func (o *Options) ListCommands() []Command {
 	}
 
 	list = append(list, Command{"--setup", o.Setup}, Command{o.flagOf(journal.Wrote), o.Write}, Command{o.flagOf(journal.ReadFrom), o.Read})
-	return filter(list, func(c Command) bool { return c.Text != "" })
+	return filter(slices.Compact(list), func(c Command) bool { return c.Text != "" })
 }
 
 // A run is the state of the goroutine that stages the steps.
@@ -87,11 +98,20 @@ type run struct {
 	misfit       string           // how the first step has failed in the namespaces for partitions, if this run repeats it at home
 	noPartitions string           // why no step can cut a link, as a clause; empty unless that is known
 
+	mounter     *disk.Mounter // nil until a step needs it
+	mountsData  bool          // nodes that start now get their $DATA on a mount
+	noPowerLoss string        // as noPartitions
+
 	nodes             []*node // the processes that are members, or may be
 	areMembersSettled bool
 	isStarting        bool // processes were started, and the first step has not passed
 
-	seen       *observation // the newest
+	seen          *observation // the newest
+	marks         []mark       // the oldest first
+	hasReadWindow bool
+	readWholeAt   time.Time
+	checkedAt     [2]time.Duration // the last two checks of the registers' history, in its time
+
 	readBack   map[int]bool // by $N
 	passes     int          // over the writes, to read them back
 	usualCodes []int        // with which a write through each node ended after the last step
@@ -101,6 +121,9 @@ type run struct {
 	// These are how long writes have failed after the leader was stopped, and after the start or the stop of any other node.
 	shortestFailover, longestOutage time.Duration
 }
+
+// errNotStaged ends a step that this machine or cluster does not allow. The cluster has recovered from whatever it did.
+var errNotStaged = errors.New("the step was not staged")
 
 // A failure is the error of a step that the cluster has failed. Any other error leaves the run unfinished.
 type failure struct{ journal.Record }
@@ -114,6 +137,9 @@ func fail(outcome model.StressOutcome, format string, args ...any) *failure {
 // Run runs the steps up to the first that fails, which is no error: the journal has the outcome. It leaves no process behind.
 // The end of ctx is an error only before that failure, and otherwise ends the shrinking.
 func Run(ctx context.Context, o Options) error {
+	if err := o.checkRequests(); err != nil {
+		return err
+	}
 	if err := o.build(ctx); err != nil {
 		return err
 	}
@@ -169,12 +195,14 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	}
 	r.nodes = r.processes
 
+	if r.clients, err = newClients(ctx, o, cancel); err != nil {
+		return summary{}, err
+	}
 	if r.journal, err = journal.Create(o.Dir, o.Procfile.Names, o.Origin); err != nil {
 		return summary{}, explainStorage(err)
 	}
-	r.clients = &clients{Options: o, ctx: ctx, abort: cancel, nodes: r.processes, journal: r.journal,
-		workload: newWorkload(began), endings: map[ending]int{}, hasSucceeded: map[journal.Kind]bool{}}
-	r.registers = &registers{clients: r.clients, origin: began}
+	r.clients.nodes, r.clients.journal = r.processes, r.journal
+	r.registers = &registers{clients: r.clients, origin: began, puts: map[int]place{}}
 	r.clients.startWriters()
 	if o.IsLinearizable {
 		r.registers.startClients()
@@ -188,7 +216,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	// A process that has escaped was never stopped, which voids the result.
 	err = cmp.Or(r.stopProcesses(err), err)
 	cancel(nil)
-	r.clients.running.Wait()
+	r.clients.close()
 	if r.network != nil {
 		r.network.Close()
 	}
@@ -215,25 +243,26 @@ func (r *run) runSteps() error {
 	}
 
 	for i, s := range r.Steps {
-		if s.cutsLinks {
-			if err := r.enterNamespaces(); err != nil {
-				return err
-			}
+		err := r.prepareStep(s)
+		if err != nil && !errors.Is(err, errNotStaged) {
+			return err
 		}
-		if s.cutsLinks && r.noPartitions != "" {
+
+		began := time.Now()
+		if err == nil {
+			err = r.settleMembersAfter(r.runStep(s))
+		}
+		if errors.Is(err, errNotStaged) {
 			fmt.Fprintf(r.Progress, "skip  %s\n", s.Name)
 			continue
 		}
 
-		began := time.Now()
-		err := r.settleMembersAfter(r.runStep(s))
 		if s.isFirst {
 			err = r.blameNamespaces(err)
 		}
 
-		// The journal must not count a read that the last check has not seen.
-		if i == len(r.Steps)-1 {
-			r.registers.stop()
+		if i == len(r.Steps)-1 && err == nil {
+			err = r.finishChecks()
 		}
 		if err := r.concludeStep(s, began, err); err != nil {
 			return err
@@ -246,7 +275,37 @@ func (r *run) runSteps() error {
 			}
 		}
 	}
+
+	if r.registers.isRunning() { // the last step was skipped
+		return r.checkHistory(r.finishChecks())
+	}
 	return nil
+}
+
+// prepareStep returns errNotStaged if a step has to be skipped.
+func (r *run) prepareStep(s Step) (err error) {
+	obstacle := ""
+	switch {
+	case s.cutsLinks:
+		err = r.enterNamespaces()
+		obstacle = r.noPartitions
+	case s.cutsPower:
+		err = r.preparePowerLoss()
+		obstacle = r.noPowerLoss
+	}
+
+	if err == nil && obstacle != "" {
+		return errNotStaged
+	}
+	return err
+}
+
+// finishChecks follows the last step.
+func (r *run) finishChecks() error {
+	// The journal must not count a read that the last check has not seen.
+	r.registers.stop()
+	r.clients.useWriters(0)
+	return r.auditAll()
 }
 
 // concludeStep reports and records how a step has ended, and returns its error.
@@ -294,10 +353,11 @@ func (r *run) runStep(s Step) error {
 		}
 		r.journal.Add(journal.Record{Kind: journal.StepBegan, Step: s.Name, Lines: lines})
 
+		r.clients.pace.restoreLoad()
 		if err := s.stage(r, turn); err != nil {
 			return err
 		}
-		if err := r.expectRecovery(r.sample); err != nil {
+		if err := r.expectRecovery(sample); err != nil {
 			return err
 		}
 	}
@@ -323,6 +383,7 @@ func (r *run) describeEnd(err error, data string) (journal.Record, error) {
 		end.Outcome = model.StressUnfinished
 	default:
 		end.Outcome, end.Untested = model.StressPassed, r.listUntested()
+		end.Rate = math.Round(10*float64(r.clients.successes)/time.Since(r.registers.origin).Seconds()) / 10
 	}
 
 	end.Kind, end.ReadBack = journal.Ended, len(r.readBack)

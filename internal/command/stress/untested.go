@@ -10,7 +10,12 @@ import (
 // listUntested returns what a run that has passed did not exercise.
 func (r *run) listUntested() []string {
 	hasCut := slices.ContainsFunc(r.begun, func(s Step) bool { return s.cutsLinks })
+	hasLostPower := slices.ContainsFunc(r.begun, func(s Step) bool { return s.cutsPower })
+
 	kinds := []string{"disk faults"}
+	if hasLostPower {
+		kinds = []string{"torn writes", "disk errors"}
+	}
 	if !hasCut && r.noPartitions == "" {
 		kinds = slices.Insert(kinds, 0, "partitions")
 	}
@@ -18,17 +23,24 @@ func (r *run) listUntested() []string {
 		kinds = append(kinds, "stale reads")
 	}
 
-	list := []string{phrase.List(kinds)}
+	var list []string
 	if r.noPartitions != "" {
-		list = slices.Insert(list, 0, "partitions ("+r.noPartitions+")")
+		list = append(list, "partitions ("+r.noPartitions+")")
 	}
+	if r.noPowerLoss != "" && !hasLostPower {
+		list = append(list, "power loss ("+r.noPowerLoss+")")
+	}
+	list = append(list, phrase.List(kinds))
 
 	omitted := filter(AllSteps(), func(s Step) bool {
-		isListed := s.cutsLinks && !hasCut
+		isListed := s.cutsLinks && !hasCut || s.cutsPower || slices.Contains(r.Skipped, s.Name)
 		return !isListed && !slices.ContainsFunc(r.begun, func(ran Step) bool { return ran.Name == s.Name })
 	})
 	if len(omitted) > 0 {
 		list = append(list, phrase.CountOf(len(omitted), "step")+" that --steps omits")
+	}
+	if len(r.Skipped) > 0 {
+		list = append(list, phrase.List(r.Skipped)+" (--skip)")
 	}
 	if !r.seen.showsSnapshot {
 		list = append(list, "snapshots (no transfer was recognised in the logs)")
@@ -50,9 +62,9 @@ func (r *run) listUntestedReads() (list []string) {
 	}
 
 	voters, _ := r.listVoters()
-	switch followers := filter(voters, func(n *node) bool { return !n.hasLed }); len(followers) {
-	case 0:
-	case len(voters):
+	switch followers := filter(voters, func(n *node) bool { return !n.hasLed }); {
+	case len(followers) == 0, slices.Contains(r.Skipped, EachLeader.Name):
+	case len(followers) == len(voters):
 		list = append(list, "reads under each leader (the logs show none)")
 	default:
 		list = append(list, "the final reads under "+phrase.Or(namesOf(followers))+" as the leader")

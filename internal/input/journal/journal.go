@@ -52,13 +52,14 @@ const (
 	Resumed    Kind = "resumed"     // Nodes
 	Cut        Kind = "cut"         // Links, Nodes, Peers
 	Healed     Kind = "healed"      // it ends all cuts
+	PowerLost  Kind = "power-lost"  // Disks; it follows the kill
 	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Ending, Step, Fault, and Output for the first error of its kind
 	ReadFrom   Kind = "read"        // the same; OK says that it found the write
 	Put        Kind = "put"         // as Wrote, for a key of --linearizable
 	Got        Kind = "get"         // the same; OK says that it showed the state of the key, and N is the value, if there was one
 	Dumped     Kind = "stacks"      // Nodes, Summary; the runner sent SIGQUIT, so the dump is no crash
 	Failed     Kind = "failed"      // as Ended, which repeats it once the stacks are taken and the nodes are stopped
-	Ended      Kind = "ended"       // Outcome, ReadBack, Untested; if it failed, Summary, Output, Nodes, Line, Writes, Lacking, Witness, Data
+	Ended      Kind = "ended"       // Outcome, ReadBack, Rate, Untested; if it failed, Summary and the other fields that follow Outcome
 	Shrunk     Kind = "shrunk"      // Shrink; it follows the end
 
 	// MajorityStopped says that its Nodes are confirmed to be stopped. No write may begin and succeed until one of them returns.
@@ -79,11 +80,13 @@ type Record struct {
 	Links model.StressFaultKind `json:"links,omitempty"`
 	Peers []string              `json:"peers,omitempty"`
 
+	Disks []model.StressDisk `json:"disks,omitempty"`
+
 	N     int       `json:"n,omitempty"`
 	Key   string    `json:"key,omitempty"`
 	Since time.Time `json:"since,omitzero"`
 	OK    bool      `json:"ok,omitempty"`
-	Exit  *int      `json:"exit,omitempty"`  // nil if the client did not exit by itself
+	Exit  *int      `json:"exit,omitempty"`  // nil if the call was given up; see docs/STRESS.md for a request and --client
 	Fault string    `json:"fault,omitempty"` // in force when it ended, such as "killed a, paused b"
 
 	// Ending is the same for the calls of a run that have failed with the same exit code and error. It counts from 1.
@@ -96,6 +99,7 @@ type Record struct {
 	Writes   []int               `json:"writes,omitempty"`  // the $N of those that failed the step
 	Lacking  string              `json:"lacking,omitempty"` // the node that does not find them, while another does
 	ReadBack int                 `json:"read_back,omitempty"`
+	Rate     float64             `json:"rate,omitempty"` // of the reads and writes that succeeded, for each second of a run that passed
 	Untested []string            `json:"untested,omitempty"`
 	Data     *model.StressData   `json:"data,omitempty"`
 

@@ -123,6 +123,9 @@ func (j *Journal) add(r Record, line int64) error {
 		j.addCut(r, line)
 	case Healed:
 		j.addHeal(r, line)
+	case PowerLost:
+		// The kill and the restart before this one have only put the nodes on their mounts.
+		run.PowerLoss, j.staged = r.Disks, []string{"cut the power of all nodes"}
 	case Got:
 		if r.OK {
 			run.CheckedReads++
@@ -159,7 +162,7 @@ func (j *Journal) setOutcome(r Record, line int64) {
 	run := &j.Run
 	run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, max(run.ReadBack, r.ReadBack)
 	run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
-	run.Failing = r.Nodes
+	run.Failing, run.Rate = r.Nodes, r.Rate
 	if r.Outcome == model.StressLost {
 		run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
 	}
