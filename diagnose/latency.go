@@ -2,13 +2,11 @@ package diagnose
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer/latency"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
-	"github.com/raftdiag/raftdiag/report/sequence"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -18,37 +16,14 @@ func WriteTime(t *timeline.Timeline, g *model.Group, index model.Index) *model.W
 }
 
 // describeTimes returns the steps of a write as the outputs show them. It returns nil if w is nil.
-func describeTimes(t *timeline.Timeline, g *model.Group, w *timeline.Write) *sequence.Times {
+func describeTimes(t *timeline.Timeline, g *model.Group, w *timeline.Write) *chart.Times {
 	if w == nil {
 		return nil
 	}
 
 	hexIDs := screen.HexIDs(g)
 	name := func(id model.NodeID) string { return hexIDs.Replace(t.NodeName(id)) }
-	return sequence.NewTimes(uint64(t.Logged(w.Index)), latency.Reconcile(w, g), name, w.Resolution)
-}
-
-// addResponses gives the table of a write the responses from which its times come. One without an index is missing there, or has an
-// index that was inferred. timed may be nil.
-func addResponses(w *report.WritePath, t *timeline.Timeline, timed *timeline.Write) {
-	if timed == nil {
-		return
-	}
-
-	steps := map[timeline.Gate]report.WriteStep{timeline.Answered: report.StepAnswered, timeline.Heard: report.StepAcknowledged}
-	for _, link := range timed.Links {
-		k := slices.Index(t.Nodes, link.Node) // w.Nodes has the same order
-		if k < 0 || k >= len(w.Nodes) || w.Nodes[k].Stop != nil {
-			continue
-		}
-
-		for gate, step := range steps {
-			if line := link.Lines[gate]; line.OK() {
-				e := line.Event()
-				w.Nodes[k].Steps[step] = &report.Instant{Time: e.Time, Source: e.Pos.Source, Line: e.Pos.Line, Term: uint64(e.Term)}
-			}
-		}
-	}
+	return chart.NewTimes(uint64(t.Logged(w.Index)), latency.Reconcile(w, g), name, w.Resolution)
 }
 
 // ErrNoTimedWrite explains why [SlowestWrite] has found none.

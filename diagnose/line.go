@@ -1,7 +1,6 @@
 package diagnose
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,8 +8,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report"
-	"github.com/raftdiag/raftdiag/report/screen"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -118,15 +115,4 @@ func findIndex(t *timeline.Timeline, p timeline.Proof) model.Index {
 		}
 	}
 	return 0
-}
-
-// DescribeExchange returns the exchange of a line with its quotes. r is the report on the logs.
-func (l *Logs) DescribeExchange(r *model.Report, line *Line, showsPayloads bool) *report.ExchangePath {
-	g := cmp.Or(findGroup(r, line.Life.Group), &model.Group{})
-	quote := func(at model.Position) model.Quote {
-		text := l.Text(at)
-		return model.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskMapped(text), ShowsPayload: showsPayloads}
-	}
-	return report.NewExchangePath(report.ExchangeInput{Exchange: line.Exchange, Selected: line.At, Group: g, Quote: quote,
-		Names: screen.WithHexIDs(line.Life.Names, r), Resolution: line.Life.Resolution()})
 }

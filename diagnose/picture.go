@@ -2,11 +2,13 @@ package diagnose
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -45,6 +47,12 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 	if in.IsOnlyLanes || l.Timelines.CountNodes(name) > hypotheses.MostNodes {
 		return picture.Build(in)
 	}
+
+	in.Text, in.Mask = l.Text, l.MaskMapped
+	if l.journal != nil {
+		in.Faults, in.Operations, in.ReadJournal = l.journal.Faults, l.Operations(), l.journal.ReadLines
+	}
+
 	if lives := l.Timelines.Build(name); len(lives) > 0 {
 		if l.Timelines.HadLateLines(name) {
 			in.Recorder = recordLanes(lives)
@@ -53,7 +61,8 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 		last := lives[len(lives)-1]
 		in.Messages, in.LeftMessages = last.PassagesNear(l.listMoments(in.Group), picture.MostMessages)
 		in.Proposals = last.Proposals(timeline.Filter{})
-		in.Text, in.Mask, in.Writer = l.Text, l.MaskMapped, last.Writer
+		in.Events, in.LeftEvents = listEventsNear(last, l.listMoments(in.Group))
+		in.Writer = last.Writer
 		if len(in.Group.Ledgers.Pairs) > 0 {
 			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
 		}
@@ -67,8 +76,8 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 	return picture.Build(in)
 }
 
-// listMoments returns the times around which a long log is drawn in detail: its end, the answer's evidence, and both ends of
-// the first episode and of the newest ones.
+// listMoments returns the times around which a long log is drawn in detail: its end, the answer's evidence and operations, and both
+// ends of the first episode and of the newest ones.
 func (l *Logs) listMoments(g *model.Group) []model.Stamp {
 	const mostEpisodes = 50 // each end then has some thousand messages
 
@@ -83,7 +92,53 @@ func (l *Logs) listMoments(g *model.Group) []model.Stamp {
 			moments = append(moments, phrase.DecodeStamp(&q.Time))
 		}
 	}
+	marked := journal.ListMarked(l.Operations())
+	for _, o := range marked[:min(len(marked), mostEpisodes)] {
+		moments = append(moments, o.Ended)
+	}
 	return slices.DeleteFunc(moments, func(at model.Stamp) bool { return at == model.NoStamp })
+}
+
+// listEventsNear returns up to [picture.MostLines] events, and how many it leaves out. Those are the changes of role and process, and
+// the lines nearest to some moments in each lane.
+func listEventsNear(t *timeline.Timeline, moments []model.Stamp) (events []model.Event, left int) {
+	for _, lane := range t.Lanes {
+		lo, hi := lane.Bounds()
+		room := picture.MostLines / len(t.Lanes)
+
+		kept := map[int]bool{}
+		roles := lane.Roles()
+		for _, r := range roles[max(len(roles)-room/8, 0):] {
+			kept[int(r.At)] = true
+		}
+		for _, run := range lane.Incarnations[max(len(lane.Incarnations)-room/8, 0):] {
+			kept[run.Begin] = true
+		}
+
+		centres := []int{hi}
+		for _, at := range moments {
+			i, _ := lane.PlaceAt(at)
+			centres = append(centres, i)
+		}
+		slices.Sort(centres)
+		centres = slices.Compact(centres)
+
+		for distance := 0; distance <= hi-lo && len(kept) < room; distance++ {
+			for _, i := range centres {
+				kept[max(i-distance-1, lo)], kept[max(min(i+distance, hi-1), lo)] = true, true
+			}
+		}
+
+		left += hi - lo
+		for _, i := range slices.Sorted(maps.Keys(kept)) {
+			if i < hi {
+				e := lane.Event(i)
+				e.Node = lane.Node
+				events, left = append(events, e), left-1
+			}
+		}
+	}
+	return events, left
 }
 
 // recordLanes records the lines that the lanes of one source have kept. The recorder of the reading has also seen those of stopped

@@ -33,6 +33,9 @@ func (l *Logs) Timeline(r *model.Report, lives []*timeline.Timeline, f timeline.
 		if len(links) > 0 || s.stall != nil || f.Index != 0 {
 			part.Write = s.follow(t, f)
 		}
+		if part.Write != nil {
+			part.Resolution = t.Resolution()
+		}
 		if f.Index == 0 {
 			part.Links = nameLinks(links, t)
 			events = append(events, listEvents(t, links, g, f)...)

@@ -63,8 +63,8 @@ func Perfetto(w io.Writer, r *Run) error {
 
 	t.put(traceEvent{Name: "process_name", Phase: "M", PID: 1, TID: 1, Args: map[string]any{"name": name}})
 	t.incidents()
-	t.periods("Staged cuts", r.Model.Cuts)
-	t.periods("Witness", r.Model.Calls)
+	t.periods("Staged cuts", slices.DeleteFunc(slices.Clone(r.Model.Faults), func(p picture.Period) bool { return !p.IsCut }))
+	t.periods("Witness", slices.DeleteFunc(slices.Clone(r.Model.Calls), func(p picture.Period) bool { return !p.IsMarked }))
 	tracks := make([]int, len(r.Model.Nodes))
 	for i := range r.Model.Nodes {
 		tracks[i] = t.node(i)

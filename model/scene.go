@@ -1,6 +1,6 @@
 package model
 
-// A Scene is the cluster at the moment of a deviation, or around a finding, an election or a line.
+// A Scene is a timeline: the nodes, and their steps in order. It shows a deviation, a finding, a write, an election or a line.
 type Scene struct {
 	Nodes []SceneNode `json:"nodes"` // their states right after the offending step
 	Steps []SceneStep `json:"steps"` // about twenty messages and the offending step, in order
@@ -67,6 +67,35 @@ type SceneStep struct {
 	IsUnconfirmed bool   `json:"unconfirmed,omitempty"` // the logs do not show whether it arrived
 	IsOfProcess   bool   `json:"process,omitempty"`     // it is a start, an exit or a staged fault
 	FollowsGap    bool   `json:"gap,omitempty"`         // steps are left out before it
+	IsOfClient    bool   `json:"client,omitempty"`      // it is an operation of a client of raftdiag stress
+
+	// Lines show the step, or why it is missing; each has its text if an output quotes it.
+	Lines []Quote `json:"lines,omitzero"`
+
+	// State is how far the step got; only in the diagram of a write.
+	State StepState `json:"state,omitempty"`
+}
+
+// A StepState is how far a step of a write got.
+type StepState string
+
+// The states.
+const (
+	StepDone      StepState = "done"
+	StepNotLogged StepState = "not_logged" // no line shows it, which does not mean that it failed
+	StepExpected  StepState = "expected"   // the write does not get this far; drawn for want of a committed write
+	StepOmitted   StepState = "omitted"    // the same beside a committed write, where only its row is kept
+
+	StepBlocked     StepState = "blocked"     // the sender does not send it, or the node does not act
+	StepLost        StepState = "lost"        // it is sent, and does not arrive
+	StepUnavailable StepState = "unavailable" // the receiver is down or silent
+	StepRejected    StepState = "rejected"    // a response that arrives, and refuses the append
+	StepLate        StepState = "late"        // it passed after the write had waited for it
+)
+
+// IsFault reports whether the step holds the write up.
+func (s StepState) IsFault() bool {
+	return s == StepBlocked || s == StepLost || s == StepUnavailable || s == StepRejected || s == StepLate
 }
 
 // An Election is what the logs show of one term.

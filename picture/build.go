@@ -1,18 +1,20 @@
 package picture
 
 import (
+	"cmp"
 	"iter"
-	"path"
 	"slices"
-	"strconv"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/redact"
 	"github.com/raftdiag/raftdiag/report/screen"
-	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // An Input holds the data that a model is built from.
@@ -31,11 +33,19 @@ type Input struct {
 	IsOnlyLanes bool // the model is for [Model.Lanes], and needs no screen, proof or diagram
 
 	// These need the logs, and may be nil.
-	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
-	Text     func(model.Position) string               // rereads a line
-	Mask     func(line string) string                  // gives a line its [model.Quote.Masked]
-	Writer   func(model.Position) model.NodeID         // attributes a line of a log that several nodes share
-	Writes   []TimedWrite                              // for the plot of latencies
+	Sequence func(*chart.Subject) *chart.Diagram // draws a write, or the answer's for nil
+	Text     func(model.Position) string         // rereads a line
+	Mask     func(line string) string            // gives a line its [model.Quote.Masked]
+	Writer   func(model.Position) model.NodeID   // attributes a line of a log that several nodes share
+	Writes   []TimedWrite                        // for the plot of latencies
+
+	Events     []model.Event // the lines that the page quotes and searches; see [MostLines]
+	LeftEvents int           // those that Events leaves out
+
+	// These are set for a run of raftdiag stress.
+	Faults      []model.Saying
+	Operations  []journal.Operation
+	ReadJournal func(isWanted map[int64]bool) map[int64]string
 
 	// Scenes draws the findings of an answer. hasWrite says that the page has its stuck write. It may be nil.
 	Scenes func(a *model.Answer, hasWrite bool) []model.Scene
@@ -52,6 +62,9 @@ type builder struct {
 	start  model.Stamp
 
 	writers map[string][]string // the nodes that write into each source
+	sources map[string]int      // the index of each in Model.Sources
+	dir     string              // that they share
+	wanted  []model.Event       // the lines that marks refer to, in addition to Events
 }
 
 // Build makes the model of one group. It has no credentials, unless the report shows payloads.
@@ -63,17 +76,15 @@ func Build(in Input) *Model {
 }
 
 func buildWhole(in Input) *Model {
-	b := &builder{Input: in, lane: map[string]int{}, m: &Model{Version: 1, Clock: -1, Culprits: []int{}, Episodes: []Episode{}, History: []HistoryRow{}, Proof: []Proof{},
-		Troubles: []Trouble{}, Entries: []Entry{}, Stages: []Stage{}, Hypotheses: []Finding{}, Harmless: []Harmless{}, Remedies: []Remedy{}, Groups: []GroupRow{}, Nodes: []Node{}, Notes: in.Report.Notes}}
+	b := &builder{Input: in, lane: map[string]int{}, sources: map[string]int{}, dir: screen.SharedDir(in.Report.Inputs)}
+	b.m = &Model{Version: 1, Clock: -1, Culprits: []int{}, Episodes: []Episode{}, History: []HistoryRow{}, Proof: []Proof{},
+		Troubles: []Trouble{}, Entries: []Entry{}, Groups: []GroupRow{}, Nodes: []Node{}, Notes: in.Report.Notes}
 	b.head()
 	if v := in.Report.Verdict; v != nil {
 		b.m.Verdict = string(*v)
 	}
 
 	for _, g := range in.Report.Groups {
-		if !b.m.Unproven && b.m.Verdict == string(model.Healthy) {
-			b.m.Unproven = len(g.Nodes) > 0 && !answer.SeesCommits(&g)
-		}
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
 
@@ -84,7 +95,8 @@ func buildWhole(in Input) *Model {
 
 	b.m.Group = b.Group.Group
 	if r := b.Group.Replay; r != nil && r.Scene != nil && len(r.Deviations) > 0 {
-		b.m.Deviation = &brokenStep{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
+		b.m.Deviation = &brokenStep{r.Deviations[0].Node, r.Deviations[0].Summary, new(*r.Scene)}
+		b.quoteScene(b.m.Deviation.Scene)
 	}
 
 	b.main = answer.ShownEpisode(b.answer, b.Group)
@@ -114,6 +126,7 @@ func buildWhole(in Input) *Model {
 	b.loggedErrors()
 	b.texts()
 	b.latency()
+	b.lines()
 	return b.m
 }
 
@@ -127,7 +140,7 @@ func (b *builder) head() {
 		g = answer.MainGroup(b.Report)
 	}
 
-	b.Group, b.answer, b.m.Rows = g, a, []Row{}
+	b.Group, b.answer = g, a
 	if a == nil {
 		b.nothingRead()
 		return
@@ -138,14 +151,8 @@ func (b *builder) head() {
 	}
 
 	b.m.Screen = screen.New(b.Report, a, b.withShownCommands(g), screen.Options{})
-	b.m.Label = string(b.m.Screen.Label)
-	b.m.State, b.m.Headline, b.m.Rows = string(a.State), b.m.Screen.Headline, listRows(b.m.Screen)
-	if a.Unsafe {
-		b.m.State = "unsafe"
-	}
-	if a.Cause != nil {
-		b.m.Cause = *a.Cause
-	}
+	b.m.Screen.Procedures = report.AllProcedures(b.m.Screen, b.Report, a, g)
+	b.m.Label, b.m.Headline = string(b.m.Screen.Label), b.m.Screen.Headline
 }
 
 // withShownCommands returns g with the commands that the page may offer. In the model they are mere texts, so masking it cannot
@@ -168,30 +175,6 @@ func (b *builder) nothingRead() {
 	_, rest, _ := strings.Cut(text.String(), "\n")
 	b.m.Label, b.m.Headline = report.NothingRead(b.Report)
 	b.m.Unread = strings.Split(strings.Trim(rest, "\n"), "\n")
-}
-
-// listRows returns the sentences and the procedures of a screen as labelled rows.
-func listRows(s *screen.Screen) []Row {
-	rows := []Row{}
-	for _, line := range s.Lines {
-		rows = append(rows, Row{Text: line, Run: []string{}})
-	}
-	if s.Rerun != "" {
-		rows = append(rows, Row{Label: "Rerun", Text: "Run the failed test again.", Run: []string{s.Rerun}})
-	}
-
-	for _, n := range slices.Concat(s.Notes, s.Details) {
-		rows = append(rows, Row{Label: string(n.Kind), Text: n.Text, Run: []string{}})
-	}
-
-	for _, p := range s.Procedures {
-		label := "Procedure " + strconv.Itoa(p.Number)
-		rows = append(rows, Row{label, strings.TrimSpace(p.Pointer().Text + " " + p.Caution()), p.Run, true, p.IsDestructive})
-		for _, step := range p.Steps {
-			rows = append(rows, Row{label, step.Text, step.Run, true, p.IsDestructive})
-		}
-	}
-	return rows
 }
 
 // order puts the incident's leader in the middle lane, so that its messages cross no other lane.
@@ -277,12 +260,14 @@ func (b *builder) at(t model.Stamp) int64 { return int64(t-b.start) / 1000 }
 
 func (b *builder) episodes() {
 	for i, e := range b.Group.Episodes {
-		start, ok := parse(e.Start)
+		from, to := b.findPeriod(i)
+		start, ok := parse(from)
 		if !ok {
 			continue
 		}
+
 		x := Episode{From: b.at(start), To: b.m.End, Open: true, IsMain: b.main == &b.Group.Episodes[i], Impact: string(e.Impact), Says: e.Summary}
-		if end, ok := parse(e.End); ok {
+		if end, ok := parse(to); ok {
 			x.To, x.Open = b.at(end), false
 		}
 		if e.FailurePoint != nil {
@@ -290,6 +275,23 @@ func (b *builder) episodes() {
 		}
 		b.m.Episodes = append(b.m.Episodes, x)
 	}
+}
+
+// findPeriod returns the start and the end of the episode with an index. That of the answer has the times which its headline states.
+func (b *builder) findPeriod(i int) (from, to *string) {
+	e, a := &b.Group.Episodes[i], b.answer
+	if a == nil || a.Since == nil || e.Start == nil || a.IsNoStall() || e != answer.FindIncident(a, b.Group) {
+		return e.Start, e.End
+	}
+
+	first, last := answer.PeriodOf(a, b.Group)
+	switch {
+	case !last.IsZero():
+		return new(first.Format(time.RFC3339Nano)), new(last.Format(time.RFC3339Nano))
+	case e.End != nil && phrase.ParseTime(e.End).Before(first): // the answer dates something that followed
+		return e.Start, e.End
+	}
+	return a.Since, e.End
 }
 
 func (b *builder) history() {
@@ -302,28 +304,11 @@ func (b *builder) history() {
 
 // stuck follows the entry of an episode that did not commit, or was late. Both may be nil.
 func (b *builder) stuck(e *model.Episode) *Stuck {
-	if e == nil || e.Leader == nil || len(e.Followers) == 0 {
+	hasLane := func(p model.Place) bool { return !p.Leader && b.laneOf(p.Node) >= 0 }
+	if e == nil || e.Leader == nil || b.laneOf(*e.Leader) < 0 || !slices.ContainsFunc(e.Followers, hasLane) {
 		return nil
 	}
-
-	s := &Stuck{Leader: b.laneOf(*e.Leader), Followers: []Follower{}}
-	if e.Index != nil {
-		s.Index = *e.Index
-	}
-	if e.Gate != nil {
-		s.Gate = *e.Gate
-	}
-
-	for _, f := range e.Followers {
-		if i := b.laneOf(f.Node); i >= 0 && !f.Leader {
-			s.Followers = append(s.Followers, Follower{i, f.Gate, f.Status, append([]string{}, f.Passed...), f.Summary})
-		}
-	}
-
-	if s.Leader < 0 || len(s.Followers) == 0 {
-		return nil
-	}
-	return s
+	return &Stuck{Index: *cmp.Or(e.Index, new(uint64(0))), Leader: b.laneOf(*e.Leader), Gate: *cmp.Or(e.Gate, new(""))}
 }
 
 // proof places the evidence of an answer's screen on the lanes. Both may be nil.
@@ -368,54 +353,14 @@ func (b *builder) texts() {
 	m := b.m
 	m.Summary = answer.Capitalize(b.Group.Summary, b.names)
 	m.Command = b.commandFor(m.Stuck)
-	for _, h := range b.Report.Harmless {
-		m.Harmless = append(m.Harmless, Harmless{h.Kind, h.Times, h.Why, path.Base(h.First.Source) + ":" + number(uint64(h.First.Line))})
-	}
-
-	for _, h := range b.Group.Hypotheses {
-		m.Hypotheses = append(m.Hypotheses, Finding{h.Name, string(h.Verdict), h.Summary})
-	}
-
-	if b.main == nil {
-		return
-	}
-
-	m.Summary, m.Remedy = answer.Capitalize(b.main.Summary, b.names), b.main.Remedy
-	q := b.main.ToDecide
-	asks := q != nil && q.Run != ""
-	if q != nil {
-		m.Decide = &Question{Says: q.Logs}
-	}
-	if asks {
-		m.Decide = &Question{"Run this on " + q.On + ". It takes " + q.Takes + " and shows " + q.Shows + ".", q.Run}
-	}
-
-	for _, r := range b.main.Remedies {
-		if asks && r.Cause == "" {
-			continue // the same question in short
-		}
-		x := Remedy{Title: r.Title, Destroys: r.Destroys, NotWhen: r.NotWhen, Keep: r.Keep, Source: r.Source, Steps: []RemedyStep{}}
-		for _, s := range r.Steps {
-			x.Steps = append(x.Steps, RemedyStep{s.Run, s.Does, s.Destroys})
-		}
-		m.Remedies = append(m.Remedies, x)
-	}
-
-	if len(b.main.Hypotheses) > 0 {
-		m.Hypotheses = m.Hypotheses[:0]
-		for _, h := range b.main.Hypotheses {
-			verdict := string(h.Verdict)
-			if answer.IsConsequence(b.main, &h) {
-				verdict = "consequence"
-			}
-			m.Hypotheses = append(m.Hypotheses, Finding{h.Name, verdict, h.Summary})
-		}
+	if b.main != nil {
+		m.Summary, m.Remedy = answer.Capitalize(b.main.Summary, b.names), b.main.Remedy
 	}
 }
 
 // quote positions a line of evidence on the lanes.
 func (b *builder) quote(q model.Quote) Proof {
-	p := Proof{Node: b.laneOf(q.Node), Says: q.Says, Text: screen.ShownText(q), Place: path.Base(q.Source) + ":" + number(uint64(q.Line))}
+	p := Proof{Node: b.laneOf(q.Node), Says: q.Says, Text: screen.ShownText(q), Place: b.placeOf(q.Position())}
 	if p.Node < 0 && b.Writer != nil {
 		p.Node = b.laneOf(b.Writer(q.Position()).String())
 	}

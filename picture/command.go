@@ -2,11 +2,8 @@ package picture
 
 import (
 	"cmp"
-	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/report/screen"
@@ -26,8 +23,7 @@ func (b *builder) commandFor(s *Stuck) string {
 	return b.timelineCommand() + " --index " + number(s.Index)
 }
 
-// timelineCommand returns the command that lists the events of the page's group. It reveals no absolute path, so it may need to
-// be run in the directory of the logs.
+// timelineCommand returns the command that lists the events of the page's group. Its paths are as the user gave them.
 func (b *builder) timelineCommand() string {
 	// Each run of a test has a trace of its own, and their nodes have the same names.
 	var ofRun []string
@@ -45,11 +41,6 @@ func (b *builder) timelineCommand() string {
 		}
 
 		file := inArchive.ReplaceAllString(in.Source, "$1")
-		if rest, ok := strings.CutPrefix(file, shared); ok && filepath.IsAbs(file) {
-			file = rest
-		} else if filepath.IsAbs(file) { // an archive that holds all of them
-			file = filepath.Base(file)
-		}
 		if !slices.Contains(files, file) {
 			files = append(files, file)
 		}
@@ -57,10 +48,21 @@ func (b *builder) timelineCommand() string {
 
 	// Only the folder of a stress run has its journal, and so its faults and its witness.
 	if len(files) > maxCommandFiles || b.Group.Stress != nil {
-		files = []string{cmp.Or(shared, ".")}
-		if filepath.IsAbs(shared) {
-			files[0] = path.Base(filepath.ToSlash(shared)) + "/"
-		}
+		files = []string{inArchive.ReplaceAllString(cmp.Or(shared, "."), "$1")}
 	}
 	return "raftdiag timeline " + shell.Files(files...)
+}
+
+// DropCommands removes the commands that read the logs again, for logs that are not kept. m may be nil.
+func (m *Model) DropCommands() {
+	if m == nil {
+		return
+	}
+
+	m.Command = ""
+	for _, x := range m.Incidents {
+		if x.View != nil {
+			x.View.Command = ""
+		}
+	}
 }

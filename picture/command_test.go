@@ -13,11 +13,11 @@ func TestTimelineCommand(t *testing.T) {
 		want   string
 	}{
 		{[]string{"logs/1.log", "logs/2.log"}, "", "logs/1.log logs/2.log"},
-		{[]string{"/srv/m1/raft.log", "/srv/m2/raft.log"}, "", "m1/raft.log m2/raft.log"},
+		{[]string{"/srv/m1/raft.log", "/srv/m2/raft.log"}, "", "/srv/m1/raft.log /srv/m2/raft.log"},
 		{[]string{"a/trace.log", "b/trace.log"}, "b/trace.log", "b/trace.log"},
 		{[]string{"all.zip/1.log", "all.zip/2.log"}, "", "all.zip"},
-		{[]string{"/srv/all.tar.gz/1.log", "/srv/all.tar.gz/2.log"}, "", "all.tar.gz"},
-		{[]string{"/srv/d/1", "/srv/d/2", "/srv/d/3", "/srv/d/4", "/srv/d/5", "/srv/d/6", "/srv/d/7"}, "", "d/"},
+		{[]string{"/srv/all.tar.gz/1.log", "/srv/all.tar.gz/2.log"}, "", "/srv/all.tar.gz"},
+		{[]string{"/srv/d/1", "/srv/d/2", "/srv/d/3", "/srv/d/4", "/srv/d/5", "/srv/d/6", "/srv/d/7"}, "", "/srv/d/"},
 	} {
 		b := &builder{Input: Input{Report: &model.Report{}, Group: &model.Group{}}}
 		for _, source := range c.inputs {

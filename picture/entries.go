@@ -11,7 +11,7 @@ import (
 // before it, else the last ones.
 const maxEntries = 5000
 
-// entries lists the gates that each proposal passed, and how long stages took.
+// entries lists the gates that each proposal passed.
 func (b *builder) entries() {
 	if b.Proposals == nil {
 		return
@@ -24,10 +24,8 @@ func (b *builder) entries() {
 		}
 	}
 
-	var took waits
 	var before, since []model.ProposalPath // relative to the start of the incident
 	for p := range b.Proposals {
-		took.add(&p)
 		if len(since) > 0 || b.startOf(&p) >= begin || p.Fate != "committed" {
 			if len(since) < maxEntries {
 				since = append(since, p)
@@ -41,7 +39,6 @@ func (b *builder) entries() {
 		}
 	}
 
-	b.stages(&took)
 	room := maxEntries - len(since)
 	if len(since) > 0 {
 		room = max(room, maxEntries/4)
@@ -80,44 +77,4 @@ func (b *builder) steps(out []Step, node int, list []model.Step) []Step {
 		}
 	}
 	return out
-}
-
-// waits are latencies measured on the leader, so they need no clock alignment.
-type waits struct {
-	commit, apply []int64
-	deciders      map[model.NodeID]int
-}
-
-func (w *waits) add(p *model.ProposalPath) {
-	if p.ToCommit != nil {
-		w.commit = append(w.commit, p.ToCommit.Microseconds())
-		if w.deciders == nil {
-			w.deciders = map[model.NodeID]int{}
-		}
-		w.deciders[p.Decider]++
-	}
-	if p.ToApply != nil && p.ToCommit != nil {
-		w.apply = append(w.apply, max(*p.ToApply-*p.ToCommit, 0).Microseconds())
-	}
-}
-
-// stages sums up how long entries took.
-func (b *builder) stages(w *waits) {
-	decider, most := model.NodeID(0), 0
-	for n, times := range w.deciders {
-		isBetter := times > most || times == most && n < decider
-		if n != 0 && isBetter {
-			decider, most = n, times
-		}
-	}
-	b.stage("proposed to committed", w.commit, b.laneOf(decider.String()))
-	b.stage("committed to applied", w.apply, -1)
-}
-
-func (b *builder) stage(name string, took []int64, decider int) {
-	if len(took) == 0 {
-		return
-	}
-	slices.Sort(took)
-	b.m.Stages = append(b.m.Stages, Stage{name, len(took), took[len(took)/2], took[len(took)*99/100], took[len(took)-1], decider})
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -25,7 +27,7 @@ func (b *builder) loggedErrors() {
 				if links[pair] == nil {
 					links[pair] = &linkReports{}
 				}
-				links[pair].list = append(links[pair].list, linkReport{from, to, y.Sign == model.LinkUp, s.Times, errclass.For(y.Trouble).Label})
+				links[pair].list = append(links[pair].list, linkReport{from, to, y.Sign == model.LinkUp, s.Times, errclass.For(y.Trouble)})
 				continue
 			}
 		}
@@ -112,7 +114,7 @@ type linkReport struct {
 	from, to int64
 	up       bool
 	times    int
-	why      string
+	why      *errclass.Class
 }
 
 // linkFailures splits the reports on one link into periods of failure, which end when the link works again.
@@ -120,7 +122,7 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 	slices.SortStableFunc(c.list, func(x, y linkReport) int { return cmp.Compare(x.from, y.from) })
 	var out []Trouble
 	var now *Trouble
-	why := map[string]int{}
+	why, isUnreachable := map[string]int{}, map[string]bool{} // by the label of an error
 	finish := func(until int64) {
 		if now == nil {
 			return
@@ -142,7 +144,8 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 			}
 		}
 
-		now.reason, now.Says = best, cannotReach([]string{b.nodeName(pair[1])}, best)
+		now.reason, now.IsUnreachable = best, isUnreachable[best]
+		now.Says = now.describeLink([]string{b.nodeName(pair[1])})
 		out, now = append(out, *now), nil
 		clear(why)
 	}
@@ -160,7 +163,8 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 		}
 		now.To = max(now.To, x.to)
 		now.Times += x.times
-		why[x.why] += x.times
+		why[x.why.Label] += x.times
+		isUnreachable[x.why.Label] = x.why.ShowsNoConnection()
 	}
 
 	if now != nil {
@@ -173,11 +177,13 @@ func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
 	return out
 }
 
-func cannotReach(names []string, why string) string {
-	if why != "" {
-		why = ": " + why
+// describeLink words the errors on the links to some peers.
+func (t *Trouble) describeLink(peers []string) string {
+	text := "has link errors with " + phrase.List(peers)
+	if t.IsUnreachable {
+		text = "cannot reach " + phrase.List(peers)
 	}
-	return "cannot reach " + list(names) + why
+	return strings.TrimSuffix(text+": "+t.reason, ": ")
 }
 
 // mergeLinkFailures merges the links of one node that fail at the same time for the same reason.
@@ -206,7 +212,7 @@ func mergeLinkFailures(all []Trouble, b *builder) []Trouble {
 				names[k] = b.nodeName(p)
 			}
 
-			o.Says, joined = cannotReach(names, o.reason), true
+			o.Says, joined = o.describeLink(names), true
 			break
 		}
 

@@ -2,14 +2,13 @@ package picture
 
 import (
 	"cmp"
-	"path"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
-	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // incidents adds the diagram of the answer's write, and the incidents of the screen's table.
@@ -72,8 +71,8 @@ func (b *builder) viewOf(source *answer.Source, a *model.Answer, x *model.Incide
 }
 
 // drawWrite returns the diagram of a write, or of the answer's if x is nil. It may return nil.
-func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
-	var d *sequence.Diagram
+func (b *builder) drawWrite(x *chart.Subject) *chart.Diagram {
+	var d *chart.Diagram
 	if b.Sequence != nil {
 		d = b.Sequence(x)
 	} else {
@@ -85,54 +84,47 @@ func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 		return nil
 	}
 
-	b.quoteSequence(d)
+	d.Quote(b.quoteLine)
 	return d
 }
 
 // drawScenes returns the scenes of an answer. write is its diagram, or nil.
-func (b *builder) drawScenes(a *model.Answer, write *sequence.Diagram) []model.Scene {
+func (b *builder) drawScenes(a *model.Answer, write *chart.Diagram) []model.Scene {
 	if b.Scenes == nil {
 		return nil
 	}
 
-	// The page has no paths.
 	scenes := b.Scenes(a, write != nil)
-	for _, s := range scenes {
-		for i := range s.Steps {
-			s.Steps[i].At.Source = path.Base(s.Steps[i].At.Source)
-		}
-		for _, n := range slices.Concat(s.Nodes, s.Before) {
-			if n.AsOf != nil {
-				n.AsOf.Source = path.Base(n.AsOf.Source)
-			}
-		}
+	for i := range scenes {
+		b.quoteScene(&scenes[i])
 	}
 	return scenes
 }
 
-// quoteSequence gives the lines of a diagram their text.
-func (b *builder) quoteSequence(d *sequence.Diagram) {
-	showsPayloads := slices.ContainsFunc(b.answer.Proof, func(q model.Quote) bool { return q.ShowsPayload })
-	d.Quote(func(q model.Quote) model.Quote {
-		if q.Text == "" && b.Text != nil {
-			q.Text = b.Text(q.Position())
+// quoteScene has the page keep the line of each step, and makes all paths relative.
+func (b *builder) quoteScene(s *model.Scene) {
+	s.Steps = slices.Clone(s.Steps)
+	for i := range s.Steps {
+		step := &s.Steps[i]
+		b.wanted = append(b.wanted, model.Event{Pos: model.Position(step.At)})
+		step.Lines = nil
+		step.At.Source = b.relative(step.At.Source)
+	}
+	for _, n := range slices.Concat(s.Nodes, s.Before) {
+		if n.AsOf != nil {
+			n.AsOf.Source = b.relative(n.AsOf.Source)
 		}
-		if b.Mask != nil {
-			q.Masked = b.Mask(q.Text)
-		}
-		q.ShowsPayload = showsPayloads
-		return model.Quote{Source: path.Base(q.Source), Line: q.Line, Text: screen.ShownText(q), Says: q.Says}
-	})
+	}
 }
 
 // drawFromReport draws as much as the report itself holds, for an input without the logs.
-func (b *builder) drawFromReport(x *sequence.Subject) *sequence.Diagram {
+func (b *builder) drawFromReport(x *chart.Subject) *chart.Diagram {
 	if x == nil {
 		x = newSubject(answer.FindStall(b.answer, b.Group), b.answer.FailurePoint, b.answer.OpenPoints)
 	}
-	return sequence.New(sequence.Input{Group: b.Group, Subject: *x})
+	return chart.OfWrite(chart.WriteInput{Group: b.Group, Subject: *x})
 }
 
-func newSubject(e *model.Episode, point *string, open []string) *sequence.Subject {
-	return &sequence.Subject{Stall: e, Point: *cmp.Or(point, new("")), OpenPoints: open, IsWaiting: e != nil && e.IsTentative}
+func newSubject(e *model.Episode, point *string, open []string) *chart.Subject {
+	return &chart.Subject{Stall: e, Point: *cmp.Or(point, new("")), OpenPoints: open, IsWaiting: e != nil && e.IsTentative}
 }

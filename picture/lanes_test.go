@@ -52,7 +52,7 @@ func TestLanes(t *testing.T) {
 		t.Errorf("%d nodes died", died)
 	}
 	if !slices.ContainsFunc(lanes[1].Troubles, func(c model.Complaint) bool {
-		return c.Kind == "link" && slices.Equal(c.Peers, []string{"m3"}) && c.Says == "cannot reach m3: connection closed"
+		return c.Kind == "link" && slices.Equal(c.Peers, []string{"m3"}) && c.Says == "has link errors with m3: connection closed"
 	}) {
 		t.Errorf("m2 misses m3: %+v", lanes[1].Troubles)
 	}

@@ -2,15 +2,15 @@ package picture
 
 import (
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report/sequence"
+	"github.com/raftdiag/raftdiag/report/chart"
 )
 
 // A TimedWrite is a committed write for the plot of latencies.
 type TimedWrite struct {
 	Start     model.Stamp
-	From, To  model.Stamp       // the period of the logs that it stands for
-	IsOutlier bool              // it took much longer than the writes around it; any other is their median
-	Sequence  *sequence.Diagram // of this write alone, with its times
+	From, To  model.Stamp    // the period of the logs that it stands for
+	IsOutlier bool           // it took much longer than the writes around it; any other is their median
+	Sequence  *chart.Diagram // of this write alone, with its times
 }
 
 // A latencyPlot has the writes' times.
@@ -21,11 +21,11 @@ type latencyPlot struct {
 
 // A LatencyPoint is a [TimedWrite] in the time of the model.
 type LatencyPoint struct {
-	At        int64             `json:"at"`
-	From      int64             `json:"from"`
-	To        int64             `json:"to"`
-	IsOutlier bool              `json:"outlier"`
-	Sequence  *sequence.Diagram `json:"sequence"`
+	At        int64          `json:"at"`
+	From      int64          `json:"from"`
+	To        int64          `json:"to"`
+	IsOutlier bool           `json:"outlier"`
+	Sequence  *chart.Diagram `json:"sequence"`
 }
 
 // latency adds the plot, if the group has a latency and its logs are at hand.
@@ -36,7 +36,7 @@ func (b *builder) latency() {
 
 	plot := &latencyPlot{}
 	for _, w := range b.Writes {
-		b.quoteSequence(w.Sequence)
+		w.Sequence.Quote(b.quoteLine)
 		plot.Points = append(plot.Points, LatencyPoint{b.at(w.Start), b.at(w.From), b.at(w.To), w.IsOutlier, w.Sequence})
 	}
 

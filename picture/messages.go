@@ -47,6 +47,8 @@ const (
 	fateDelivered = iota
 	fateLost
 	fateNotSent
+	_
+	fateInFlight
 )
 
 // MostMessages is how many messages an [Input] should have. They take 10 MB of the page, and 300 MiB while it is built.
@@ -61,6 +63,7 @@ type row struct {
 	term, n          uint64
 	index            int64 // as logged; 0 if it is unknown
 	sentLine, inLine int64
+	sentIn, readIn   int32 // the sources of those lines
 }
 
 // messages puts the paired messages into columns.
@@ -118,6 +121,7 @@ func (b *builder) messages() {
 		m.Type, m.Fate = append(m.Type, int(r.kind)), append(m.Fate, int(r.fate))
 		m.Term, m.Index, m.Entries = append(m.Term, r.term), append(m.Index, uint64(max(r.index, 0))), append(m.Entries, r.n)
 		m.SentLine, m.ReadLine, m.Why = append(m.SentLine, r.sentLine), append(m.ReadLine, r.inLine), append(m.Why, int(r.why))
+		m.SentIn, m.ReadIn = append(m.SentIn, int(r.sentIn)), append(m.ReadIn, int(r.readIn))
 		last = r.at
 	}
 }
@@ -166,11 +170,11 @@ func (b *builder) row(p *model.Passage) (row, bool) {
 	}
 
 	if p.Sent != nil {
-		r.sentLine = p.Sent.Pos.Line
+		r.sentLine, r.sentIn = p.Sent.Pos.Line, int32(b.indexOf(p.Sent.Pos.Source))
 	}
 
 	if p.Received != nil {
-		r.inLine = p.Received.Pos.Line
+		r.inLine, r.readIn = p.Received.Pos.Line, int32(b.indexOf(p.Received.Pos.Source))
 		if p.Received.Time != model.NoStamp {
 			r.latency = b.at(p.Received.Time) - r.at
 		}
@@ -196,6 +200,7 @@ func (b *builder) isDuringStall(at int64) bool {
 type loss struct {
 	from, to int64
 	times    int
+	inFlight int // after its last loss
 	kinds    [8]bool
 	fate     int8
 }
@@ -221,6 +226,10 @@ func (b *builder) losses(rows []row) {
 			x.to, arrived[k] = r.at, 0
 			x.times++
 			x.kinds[r.kind] = true
+		case fateInFlight:
+			if x := open[k]; x != nil {
+				x.inFlight++
+			}
 		case fateDelivered:
 			arrived[k]++
 			if arrived[k] >= healedAfter {
@@ -232,7 +241,7 @@ func (b *builder) losses(rows []row) {
 	for pair, list := range found {
 		for _, x := range mergeLosses(list) {
 			b.m.Troubles = append(b.m.Troubles, Trouble{Node: int(pair[0]), Peers: []int{int(pair[1])}, From: x.from, To: x.to, Until: x.to,
-				Times: x.times, Kind: "lost", Says: x.says(b.nodeName(int(pair[1])))})
+				Times: x.times, InFlight: x.inFlight, Kind: "lost", Says: x.says(b.nodeName(int(pair[1])))})
 		}
 	}
 }
@@ -246,6 +255,7 @@ func mergeLosses(list []*loss) []*loss {
 			old := out[n-1]
 			old.to = max(old.to, x.to)
 			old.times += x.times
+			old.inFlight += x.inFlight
 			for i, k := range x.kinds {
 				old.kinds[i] = old.kinds[i] || k
 			}

@@ -2,8 +2,8 @@ package picture
 
 import (
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
-	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // A Model is the data that the page draws. Times are microseconds after Start, as logged. Nodes are referred to by their
@@ -13,21 +13,16 @@ type Model struct {
 	Start    int64  `json:"start"` // microseconds since 1970, UTC
 	End      int64  `json:"end"`
 	Verdict  string `json:"verdict"`
-	Unproven bool   `json:"unproven,omitempty"` // healthy, but the logs show no commit
 	Group    string `json:"group"`
 	Headline string `json:"headline"`
 	Summary  string `json:"summary"`
 	Remedy   string `json:"remedy"`
-	Cause    string `json:"cause"`
 	Command  string `json:"command"` // shows more of the same logs
 
 	CountScale *CountScale `json:"count_scale,omitempty"` // nil unless the logs have a counter in place of a clock
 
 	Label  string   `json:"label"`           // the first word of the screen
 	Unread []string `json:"unread,omitzero"` // the lines below the headline, if nothing was read
-
-	State string `json:"state"` // of the answer, or unsafe; empty if nothing was read
-	Rows  []Row  `json:"rows"`  // the text below the headline; the page shows Screen instead
 
 	// Screen is the report in the layout that all outputs share; nil if nothing was read.
 	// Proof has an element for each line of its evidence, in the same order.
@@ -36,11 +31,9 @@ type Model struct {
 	Deviation *brokenStep   `json:"deviation,omitempty"` // nil unless a replay has found one
 	Scenes    []model.Scene `json:"scenes,omitzero"`     // of the findings in logs, the main one first
 
-	Sequence  *sequence.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
-	Incidents []Incident        `json:"incidents,omitzero"` // one for each row of Screen.Incidents
-	Latency   *latencyPlot      `json:"latency,omitempty"`  // nil unless the logs time their writes
-
-	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
+	Sequence  *chart.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
+	Incidents []Incident     `json:"incidents,omitzero"` // one for each row of Screen.Incidents
+	Latency   *latencyPlot   `json:"latency,omitempty"`  // nil unless the logs time their writes
 
 	Nodes    []Node       `json:"nodes"`    // in the order of the lanes
 	Clock    int          `json:"clock"`    // the node whose clock the others are aligned to, or -1
@@ -52,16 +45,16 @@ type Model struct {
 	Troubles []Trouble    `json:"troubles"`
 	Messages Messages     `json:"messages"`
 	Entries  []Entry      `json:"entries"`
-	Stages   []Stage      `json:"stages"`
 
-	Cuts  []Period `json:"cuts,omitzero"`  // that a stress run has staged
-	Calls []Period `json:"calls,omitzero"` // the operations of its witness
+	Faults []Period `json:"faults,omitzero"` // that a stress run has staged
+	Calls  []Period `json:"calls,omitzero"`  // its clients' operations on the keys that its failure is about
 
-	Remedies   []Remedy   `json:"remedies"` // for the system that wrote the logs, safest first
-	Hypotheses []Finding  `json:"hypotheses"`
-	Harmless   []Harmless `json:"harmless"`
-	Groups     []GroupRow `json:"groups"`
-	Notes      []string   `json:"notes"`
+	Sources   []string `json:"sources"`    // the inputs, without the directory that they share
+	Lines     []Line   `json:"lines"`      // by time
+	LeftLines int      `json:"left_lines"` // those far from the finding, which are not in Lines
+
+	Groups []GroupRow `json:"groups"`
+	Notes  []string   `json:"notes"`
 }
 
 // A CountScale converts the times of a model back to the counts that its logs have.
@@ -79,11 +72,11 @@ type brokenStep struct {
 
 // An Incident is the period of a row in the screen's table of incidents, with its write.
 type Incident struct {
-	From     int64             `json:"from"`
-	To       int64             `json:"to"`
-	IsMain   bool              `json:"main"`               // the answer is about it
-	Sequence *sequence.Diagram `json:"sequence,omitempty"` // nil if it follows no write
-	View     *View             `json:"view,omitempty"`     // nil for the main one, which the model itself describes
+	From     int64          `json:"from"`
+	To       int64          `json:"to"`
+	IsMain   bool           `json:"main"`               // the answer is about it
+	Sequence *chart.Diagram `json:"sequence,omitempty"` // nil if it follows no write
+	View     *View          `json:"view,omitempty"`     // nil for the main one, which the model itself describes
 }
 
 // A View has the fields of a [Model] that change when the reader selects another incident.
@@ -96,15 +89,6 @@ type View struct {
 	Episode  int            `json:"episode"` // the index of the main one in Model.Episodes, or -1
 
 	Scenes []model.Scene `json:"scenes,omitzero"`
-}
-
-// A Row is one labelled part of the answer.
-type Row struct {
-	Label    string   `json:"label"`
-	Text     string   `json:"text"`
-	Run      []string `json:"run"`
-	IsStep   bool     `json:"step"`
-	Destroys bool     `json:"destroys"`
 }
 
 // A Node is one lane.
@@ -160,19 +144,9 @@ type HistoryRow struct {
 
 // Stuck is how far one entry got.
 type Stuck struct {
-	Index     uint64     `json:"index"` // 0 if unknown
-	Leader    int        `json:"leader"`
-	Gate      string     `json:"gate"`
-	Followers []Follower `json:"followers"`
-}
-
-// A Follower is how far the entry got with one peer of the leader.
-type Follower struct {
-	Node   int      `json:"node"`
-	Gate   string   `json:"gate"`
-	Status string   `json:"status"`
-	Passed []string `json:"passed"`
-	Says   string   `json:"says"`
+	Index  uint64 `json:"index"` // 0 if unknown
+	Leader int    `json:"leader"`
+	Gate   string `json:"gate"`
 }
 
 // A Proof is a log line that proves the finding.
@@ -181,7 +155,7 @@ type Proof struct {
 	Node  int    `json:"node"`
 	Says  string `json:"says"`
 	Text  string `json:"text"`
-	Place string `json:"place"` // file:line
+	Place string `json:"place"` // file:line, with the file as in Model.Sources
 }
 
 // A Trouble is a period in which a node logged errors or lost messages.
@@ -194,6 +168,9 @@ type Trouble struct {
 	Times int    `json:"times"`
 	Kind  string `json:"kind"` // link, lost (messages) or a sign's name
 	Says  string `json:"says"`
+
+	IsUnreachable bool `json:"unreachable,omitempty"` // the errors of a link show that there is no connection
+	InFlight      int  `json:"in_flight,omitempty"`   // the messages after the lost ones that may still arrive when the logs end
 
 	reason string // of a link
 }
@@ -213,6 +190,8 @@ type Messages struct {
 	Entries  []uint64 `json:"entries"`
 	SentLine []int64  `json:"sent_line"`
 	ReadLine []int64  `json:"read_line"`
+	SentIn   []int    `json:"sent_in"` // the index in Model.Sources of the line that SentLine counts
+	ReadIn   []int    `json:"read_in"`
 	Why      []int    `json:"why"` // an index into Whys
 	Types    []string `json:"types"`
 	Labels   []string `json:"labels"` // the display name of each of Types
@@ -239,54 +218,6 @@ type Step struct {
 	Node int    `json:"node"`
 	Gate string `json:"gate"`
 	At   int64  `json:"at"`
-}
-
-// A Stage is how long entries took from one gate to another.
-type Stage struct {
-	Name    string `json:"name"`
-	Entries int    `json:"entries"`
-	Median  int64  `json:"median"` // microseconds
-	P99     int64  `json:"p99"`
-	Longest int64  `json:"longest"`
-	Decider int    `json:"decider"` // the follower whose response most often completed the majority, or -1
-}
-
-// A Question is what would decide an open verdict: a command, or logs to add.
-type Question struct {
-	Says string `json:"says"`
-	Run  string `json:"run"` // empty where no command decides
-}
-
-// A Remedy is one way to fix the cause.
-type Remedy struct {
-	Title    string       `json:"title"`
-	Destroys string       `json:"destroys"`
-	NotWhen  string       `json:"not_when"`
-	Keep     string       `json:"keep"`
-	Source   string       `json:"source"`
-	Steps    []RemedyStep `json:"steps"`
-}
-
-// A RemedyStep is a command with what it does.
-type RemedyStep struct {
-	Run      string `json:"run"`
-	Does     string `json:"does"`
-	Destroys string `json:"destroys"`
-}
-
-// A Finding is a hypothesis with its verdict.
-type Finding struct {
-	Name    string `json:"name"`
-	Verdict string `json:"verdict"`
-	Says    string `json:"says"`
-}
-
-// Harmless is a kind of line that looks alarming and is not the cause.
-type Harmless struct {
-	Kind  string `json:"kind"`
-	Times int64  `json:"times"`
-	Why   string `json:"why"`
-	Place string `json:"place"`
 }
 
 // A GroupRow is one group of the run.

@@ -2,7 +2,6 @@ package picture
 
 import (
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/model"
@@ -49,12 +48,4 @@ func (b *builder) nodeName(i int) string {
 		return "node " + screen.HexIDs(b.Group).Replace(b.names[i])
 	}
 	return b.names[i]
-}
-
-// list joins names as a sentence does.
-func list(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return strings.Join(words, "")
 }

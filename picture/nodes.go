@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -65,8 +66,10 @@ func (b *builder) nodes() {
 		n.Says, n.Logged = states[name].Summary, states[name].Logged
 		if len(tracks[i]) > 0 {
 			b.addRuns(&n, tracks[i], missed[i])
+			n.Pause = b.pause(name, tracks[i], missed[i])
+		}
+		if !b.adoptLeaders(&n, name) {
 			b.markWins(&n, name, tracks[i])
-			n.Pause = b.pause(name, tracks[i])
 		}
 		b.m.Nodes = append(b.m.Nodes, n)
 	}
@@ -101,6 +104,19 @@ func (b *builder) missed(tracks [][]*track) [][]model.Stamp {
 				if of := b.laneOf(m.word); of >= 0 && of != by {
 					out[of] = append(out[of], m.at)
 				}
+			}
+		}
+	}
+
+	// Some servers log a lost peer in other words, from which the judge dates the incident. Messages show it more exactly.
+	for k, e := range b.Group.Episodes {
+		from, _ := b.findPeriod(k)
+		start, isDated := parse(from)
+		for i, name := range b.names {
+			cause := findFirstCause(e, name)
+			isAbsent := causes.Has(cause, causes.NodeIsDown) || cause == causes.NodeRestart || cause == causes.ProcessPaused
+			if isDated && isAbsent && len(b.Group.Ledgers.Pairs) == 0 {
+				out[i] = append(out[i], start)
 			}
 		}
 	}
@@ -146,6 +162,7 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []model.Stamp) {
 		switch m.what {
 		case began:
 			if said[m.word] || run.End != "runs" {
+				m.down = findDowntime(m, b.start+model.Stamp(run.From)*1000, tracks, missed)
 				run.Last = b.at(m.down.from)
 				if run.End == "runs" && m.word != model.EndsSilently {
 					run.End = "died"
@@ -185,6 +202,25 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []model.Stamp) {
 	b.end(&run, missed, b.down(n.Name, run))
 	closeRole(run.To)
 	n.Runs = append(n.Runs, run)
+}
+
+// findDowntime returns the silence between the beginning of a run and the next start. A program may log far more than a banner before
+// the line that is recognised as its start. If peers missed it during a silence just before that, it was down then.
+func findDowntime(start mark, since model.Stamp, tracks []*track, missed []model.Stamp) silence {
+	const longestStartup = model.Stamp(5 * time.Second)
+
+	down := start.down
+	for _, t := range tracks {
+		for _, s := range t.activity.silences {
+			first, _ := slices.BinarySearch(missed, s.from)
+			isMissed := first < len(missed) && missed[first] < s.to
+			isJustBefore := s.from >= since && s.to <= start.at && start.at-s.to < longestStartup
+			if isMissed && isJustBefore && s.to-s.from > max(down.to-down.from, longestStartup) {
+				down = s
+			}
+		}
+	}
+	return down
 }
 
 // estimateExit estimates when a process ended between its last line and its next start. It uses the time at which peers
@@ -272,7 +308,7 @@ func findFirstCause(e model.Episode, node string) string {
 }
 
 // pause returns when a node was paused, if that is the report's first cause for it.
-func (b *builder) pause(name string, tracks []*track) *[2]int64 {
+func (b *builder) pause(name string, tracks []*track, missed []model.Stamp) *[2]int64 {
 	isOfPause := func(s silence) bool {
 		return slices.ContainsFunc(b.Group.Episodes, func(e model.Episode) bool {
 			if b.Group.IsStatusInferred || findFirstCause(e, name) != causes.ProcessPaused {
@@ -296,7 +332,12 @@ func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 	if longest.to == longest.from {
 		return nil
 	}
-	return &[2]int64{b.at(longest.from), b.at(longest.to)}
+
+	from, to := b.at(longest.from), b.at(longest.to)
+	if len(b.Group.Ledgers.Pairs) == 0 { // an idle server is silent long before it is paused
+		from = b.estimateExit(from, to, missed)
+	}
+	return &[2]int64{from, to}
 }
 
 // findBystanders returns the other programs that share a file with a node. Their clocks may be in another zone.

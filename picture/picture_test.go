@@ -12,13 +12,21 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 var update = flag.Bool("update", false, "write the expected models anew")
 
 // build makes the model of the logs in a folder.
 func build(t *testing.T, dir string) *picture.Model {
+	t.Helper()
+	m, _ := buildWithReport(t, dir)
+	return m
+}
+
+func buildWithReport(t *testing.T, dir string) (*picture.Model, *model.Report) {
 	t.Helper()
 	rec := &picture.Recorder{}
 	o := diagnose.Options{Tap: rec.Tap}
@@ -31,7 +39,7 @@ func build(t *testing.T, dir string) *picture.Model {
 	if err != nil && !errors.Is(err, diagnose.ErrNothingRead) {
 		t.Fatal(err)
 	}
-	return logs.Picture(r, rec)
+	return logs.Picture(r, rec), r
 }
 
 // The models of recorded incidents match their golden files: lanes, errors and message fates.
@@ -115,6 +123,7 @@ func TestProofIsOnLanes(t *testing.T) {
 // The page is one file, in which log text cannot become markup.
 func TestWrite(t *testing.T) {
 	m := build(t, "../fixtures/answers-lost")
+	m.Lines = m.Lines[:10] // the limit below is for the page and its messages
 	m.Headline = `</script><img src=x onerror="alert(1)">` + "\x1b[31m##vso[task]"
 	var b bytes.Buffer
 	if err := picture.Write(&b, m); err != nil {
@@ -132,5 +141,34 @@ func TestWrite(t *testing.T) {
 	const most = 60_000 + 120_000
 	if len(page) > most {
 		t.Errorf("the page has %d bytes, more than %d", len(page), most)
+	}
+}
+
+// Each end of a message has its line in the page.
+func TestMessagesHaveTheirLines(t *testing.T) {
+	m := build(t, "../fixtures/answers-lost")
+	texts := map[[2]int64]string{}
+	for _, l := range m.Lines {
+		texts[[2]int64{int64(l.Source), l.Line}] = l.Text
+	}
+
+	c := m.Messages
+	for i := range c.Sent {
+		if text := texts[[2]int64{int64(c.SentIn[i]), c.SentLine[i]}]; c.SentLine[i] > 0 && !strings.Contains(text, `"sent"`) {
+			t.Fatalf("%s:%d is %q", m.Sources[c.SentIn[i]], c.SentLine[i], text)
+		}
+		if text := texts[[2]int64{int64(c.ReadIn[i]), c.ReadLine[i]}]; c.ReadLine[i] > 0 && !strings.Contains(text, `"received"`) {
+			t.Fatalf("%s:%d is %q", m.Sources[c.ReadIn[i]], c.ReadLine[i], text)
+		}
+	}
+	if len(c.Sent) == 0 || m.LeftLines != 0 {
+		t.Errorf("%d messages, and %d lines left out", len(c.Sent), m.LeftLines)
+	}
+
+	// A line that the report does not quote may have a name that the redactor has not learned.
+	for _, l := range redact.Copy(redact.New("key"), m).Lines {
+		if l.Text != "" {
+			t.Fatalf("a redacted page has the line %q", l.Text)
+		}
 	}
 }

@@ -32,13 +32,9 @@ func Write(w io.Writer, m *Model) error {
 	}
 
 	safe(reflect.ValueOf(m).Elem())
-	shown := *m
-
-	// The page takes these from Screen.
-	shown.Rows, shown.Decide, shown.Remedies, shown.Hypotheses, shown.Harmless, shown.Stages = nil, nil, nil, nil, nil, nil
 
 	// Marshal escapes <, > and &: log text cannot end the element that it is in.
-	data, err := json.Marshal(&shown)
+	data, err := json.Marshal(m)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
@@ -25,7 +26,7 @@ func IntroduceSlowest(writes int) string {
 func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 	v = maskInput(v, o)
 	parts := v.Parts
-	isAbsent := func(part TimelinePart) bool { return part.Write.Outcome == WriteAbsent }
+	isAbsent := func(part TimelinePart) bool { return part.Write.Outcome == chart.Absent }
 	if shown := slices.DeleteFunc(slices.Clone(parts), isAbsent); len(shown) > 0 {
 		parts = shown
 	}
@@ -44,13 +45,12 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 			p.blank()
 		}
 
-		p.writeDiagram(part.Write)
-		p.writeLines(part.Write)
+		p.writeEntry(part.Write, true)
 		p.writeScenes(part.Scenes)
 		top := p.height()
 		p.writeLosses(part.Transcript)
 		if list := part.Transcript.Passages; len(list) > 0 {
-			p.blank()
+			p.separate()
 			p.writeMessageGroups(list, part.Judged, messageRows-(p.height()-top))
 		}
 	}

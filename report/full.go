@@ -35,7 +35,6 @@ type medium interface {
 	table(head []string, rows [][]span)
 	quotes([]screen.Evidence)
 	procedure(label string, p screen.Procedure)
-	gates(picture)
 }
 
 // A fullReport is the layout of the full report. Each quoted line, sentence and procedure appears once.
@@ -221,15 +220,30 @@ func (f *fullReport) writeDetails() {
 	f.writeInputs()
 }
 
-// otherProcedures writes the remedies of a group's described episode that no earlier procedure covers, and its probe.
-func (f *fullReport) otherProcedures(h head) {
-	if h.isOfDeviation() {
-		return
+// AllProcedures returns the procedures of a screen, and then the further ones of the full report, by its numbers. g may be nil.
+func AllProcedures(s *screen.Screen, r *model.Report, a *model.Answer, g *model.Group) []screen.Procedure {
+	all := slices.Clone(s.Procedures)
+	if g == nil {
+		return all
 	}
 
-	var list []screen.Procedure
-	g := h.group
-	question := g.ToDecide
+	others, _ := listOtherProcedures(head{report: r, answer: a, group: g})
+	for _, p := range others {
+		if !slices.ContainsFunc(all, p.IsLike) {
+			p.Number = len(all) + 1
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// listOtherProcedures returns the remedies of a group's described episode, and the probe of its open question, which may be nil.
+func listOtherProcedures(h head) (list []screen.Procedure, question *model.Question) {
+	if h.isOfDeviation() {
+		return nil, nil
+	}
+
+	question = h.group.ToDecide
 	if e := describedEpisode(h); e != nil {
 		question = cmp.Or(e.ToDecide, question)
 		hasProbe := question != nil && question.Run != ""
@@ -244,7 +258,12 @@ func (f *fullReport) otherProcedures(h head) {
 		probes := screen.Procedures(answer.AskSteps(question))
 		list = append(list, slices.DeleteFunc(probes, func(p screen.Procedure) bool { return len(p.Run) == 0 })...)
 	}
+	return list, question
+}
 
+// otherProcedures writes those that no earlier procedure covers.
+func (f *fullReport) otherProcedures(h head) {
+	list, question := listOtherProcedures(h)
 	for _, p := range list {
 		f.addProcedure(p)
 	}

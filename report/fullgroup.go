@@ -189,9 +189,6 @@ func (f *fullReport) writeEpisode(h head, e *model.Episode) {
 	if len(e.Causes) == 0 && len(e.Remedies) == 0 && !hasNextStep {
 		f.writeRemedy("Fix:", e.Remedy)
 	}
-	if answer.FollowsEntry(e) {
-		f.gates(newPicture(e))
-	}
 
 	for i := range e.Causes {
 		f.writeCause(h, e, &e.Causes[i])
@@ -598,4 +595,14 @@ func (f *fullReport) writeUntested(g *model.Group) {
 			f.writeSentence(text)
 		}
 	}
+}
+
+// sortedPlaces has the leader first.
+func sortedPlaces(places []model.Place) []model.Place {
+	isLeader := func(p model.Place) bool { return p.Leader }
+	k := slices.IndexFunc(places, isLeader)
+	if k < 0 {
+		return places
+	}
+	return slices.Concat(places[k:k+1], places[:k], places[k+1:])
 }

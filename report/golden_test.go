@@ -37,9 +37,6 @@ func viewOf(events []model.Saying, transcripts ...model.Transcript) *report.Time
 	view := &report.TimelineView{Events: events}
 	for _, t := range transcripts {
 		part := report.TimelinePart{Transcript: &t}
-		if t.Entry != nil {
-			part.Write = report.NewWritePath(&t, nil, report.WriteSelected)
-		}
 		view.Parts = append(view.Parts, part)
 	}
 	return view

@@ -3,6 +3,8 @@ package report
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/charmbracelet/lipgloss"
 	"github.com/charmbracelet/x/ansi"
@@ -25,7 +27,13 @@ func (p *page) cellText(sp span) string {
 	if sp.whole {
 		return strings.TrimPrefix(p.displayText(sp.text), p.displayText(p.dir))
 	}
-	return p.displayText(capText(sp.text))
+
+	// A mark without a base character would join the space before its cell, and so change that width.
+	text := p.displayText(capText(sp.text))
+	if first, _ := utf8.DecodeRuneInString(text); unicode.IsMark(first) {
+		return "◌" + text
+	}
+	return text
 }
 
 // gridWidth returns the width that writeGrid needs for rows.

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 )
 
 // A Link sums up the messages of one type from one node to another.
@@ -90,7 +91,7 @@ type linkColumn struct {
 }
 
 // writeLinks writes the table of links. g and w may be nil.
-func (p *page) writeLinks(links []Link, g *model.Group, w *WritePath) {
+func (p *page) writeLinks(links []Link, g *model.Group, w *chart.Entry) {
 	links = slices.Clone(links)
 	slices.SortStableFunc(links, func(a, b Link) int {
 		sumsLast := cmp.Compare(min(len(b.From), 1), min(len(a.From), 1))
@@ -134,7 +135,7 @@ func (p *page) writeLinks(links []Link, g *model.Group, w *WritePath) {
 	}
 }
 
-func listLinkColumns(links []Link, g *model.Group, w *WritePath) []linkColumn {
+func listLinkColumns(links []Link, g *model.Group, w *chart.Entry) []linkColumn {
 	count := func(title string, t tone, isOptional bool, figure func(*Link) int) linkColumn {
 		return linkColumn{title: title, isOptional: isOptional, isNumber: true, cell: func(l *Link) span {
 			if figure(l) == 0 {
@@ -170,7 +171,7 @@ func listLinkColumns(links []Link, g *model.Group, w *WritePath) []linkColumn {
 			}
 			return styled(normal, phrase.Span(*l.Median, l.Resolution))
 		}},
-		{title: waitColumn, isOptional: true, isNumber: true, cell: func(l *Link) span { return styled(normal, w.countWaiting(l)) }},
+		{title: waitColumn, isOptional: true, isNumber: true, cell: func(l *Link) span { return styled(normal, countWaiting(w, l)) }},
 	}
 }
 
@@ -184,18 +185,17 @@ func showsCreation(g *model.Group) bool {
 const waitColumn = "IN STALL"
 
 // countWaiting returns how many of a link's messages arrived while the write waited, as "0 of 23", or "". w may be nil.
-func (w *WritePath) countWaiting(l *Link) string {
+func countWaiting(w *chart.Entry, l *Link) string {
 	if w == nil {
 		return ""
 	}
 
-	leader := w.findLeader()
-	for _, n := range w.Nodes {
+	for _, n := range w.Places {
 		switch x := n.Traffic; {
-		case x == nil, l.OfSnapshot:
-		case l.Type == model.MsgApp && l.From == leader && l.To == n.Name:
+		case x == nil, n.Leader, l.OfSnapshot:
+		case l.Type == model.MsgApp && l.From == w.Leader && l.To == n.Node:
 			return formatCounts(x.AppendsReceived, x.AppendsSent)
-		case l.Type == model.MsgAppResp && l.From == n.Name && l.To == leader:
+		case l.Type == model.MsgAppResp && l.From == n.Node && l.To == w.Leader:
 			return formatCounts(x.ResponsesReceived, x.ResponsesSent)
 		}
 	}

@@ -483,15 +483,3 @@ func formatProcedure(title string, p screen.Procedure) string {
 	}
 	return strings.Join(parts, "\n\n")
 }
-
-func (d *document) gates(pic picture) {
-	var rows [][]span
-	for _, l := range pic.lanes[:min(len(pic.lanes), maxInputs)] {
-		row := []span{styled(normal, l.label)}
-		for _, m := range l.marks {
-			row = append(row, styled(emphasisTone(m), map[gateMark]string{passed: "✓", blocked: "✗", down: "down", late: "late", unknown: "?"}[m]))
-		}
-		rows = append(rows, row)
-	}
-	d.table(append([]string{""}, pic.gates...), rows)
-}

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
@@ -52,7 +53,7 @@ type Options struct {
 	// SourceRoot is the directory that the locations of deviations are relative to; empty is the current one.
 	SourceRoot string
 	// StuckWrite is the write whose timeline PostMortem shows. It may be nil.
-	StuckWrite *WritePath
+	StuckWrite *chart.Entry
 	// Scenes are the findings that PostMortem draws. All but the headline's are folded. It may be nil.
 	Scenes *[]model.Scene
 	// Origin is the command that wrote the logs, which PostMortem shows in place of their names. It may be empty.
@@ -166,6 +167,7 @@ type page struct {
 
 	resolution  time.Duration // of the timestamps; 0 shows milliseconds
 	hasOwnRerun bool          // see Options
+	omitsQuotes bool          // scenes have only the positions of their evidence
 }
 
 func newPage(o Options) *page {
@@ -200,8 +202,8 @@ func newPage(o Options) *page {
 
 // asciiGlyphs replaces raftdiag's own glyphs on terminals without UTF-8.
 var asciiGlyphs = strings.NewReplacer(
-	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-",
-	"├", "+", "┤", "+", "┐", "+", "┌", "+", "└", "`", "┆", ":", "■", "#", "►", ">", "◄", "<", "–", "-", "\u00A0", " ")
+	"●", "o", "✓", "+", "✗", "X", "◆", "*", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-",
+	"├", "+", "┤", "+", "┌", "+", "└", "`", "┆", ":", "■", "#", "►", ">", "◄", "<", "–", "-", "\u00A0", " ")
 
 // displayText converts text to what this page can display.
 func (p *page) displayText(text string) string {

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/redact"
 	"github.com/raftdiag/raftdiag/report/screen"
 )
@@ -130,19 +131,20 @@ func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
 	}
 }
 
-// timeline writes the diagram or else the table of a write, which may be nil. Its outcome becomes the title.
-func (d *document) timeline(w *WritePath) {
-	if w != nil && w.Sequence != nil {
-		outcome := strings.TrimSpace(w.describeOutcome().text + " " + w.describeOrigin() + " " + w.describeFailure())
-		d.sequence(escapeMarkdown(d.names.Replace(outcome)), w.Sequence)
+// timeline writes the diagram or else the lines of a write, which may be nil. Its outcome becomes the title.
+func (d *document) timeline(e *chart.Entry) {
+	if e == nil {
 		return
 	}
 
-	p := newPage(Options{Width: blockWidth, Names: &d.names})
-	p.writePath(w)
-
-	outcome, table, _ := strings.Cut(p.b.String(), "\n\n")
-	d.drawing(escapeMarkdown(strings.Join(strings.Fields(outcome), " ")), table)
+	title := d.names.Replace(strings.Join(strings.Fields(e.Summary+" "+e.Origin+" "+e.Failure), " "))
+	if e.Diagram != nil {
+		d.diagram(escapeMarkdown(title), e.Diagram)
+	} else if e.Scene != nil {
+		scene := *e.Scene
+		scene.Title = title
+		d.scene(&scene)
+	}
 }
 
 // command writes a labelled command on one line. A longer one than a text may be gets a block, since it must stay whole.

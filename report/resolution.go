@@ -3,6 +3,7 @@ package report
 import (
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -33,9 +34,9 @@ func (v *TimelineView) findResolution() time.Duration {
 	}
 
 	for _, part := range v.Parts {
-		if w := part.Write; w != nil && w.Resolution >= time.Second {
+		if part.Resolution >= time.Second {
 			f.hasStamp = true
-		} else if w != nil && w.Resolution > 0 { // the few events may fall on whole seconds by chance
+		} else if part.Resolution > 0 { // the few events may fall on whole seconds by chance
 			f.hasFraction = true
 		}
 		for i := range part.Transcript.Passages {
@@ -44,4 +45,12 @@ func (v *TimelineView) findResolution() time.Duration {
 		}
 	}
 	return f.resolution()
+}
+
+// formatClock formats a time of day, in UTC, from a log whose timestamps have the given resolution.
+func formatClock(s model.Stamp, resolution time.Duration) string {
+	if resolution >= time.Second {
+		return phrase.FormatTime(s.Time(), time.TimeOnly)
+	}
+	return phrase.FormatTime(s.Time(), "15:04:05.000")
 }

@@ -1,6 +1,9 @@
 package report
 
 import (
+	"cmp"
+	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,14 +23,18 @@ import (
 const (
 	laneSpacing    = 4
 	narrowestLabel = 40 // with less room, the lifelines move together and the times go
+	leastLabel     = 18 // with less, each label names its nodes instead
+	mostIdleLanes  = 5  // of more nodes, only those with a step are drawn
+	namesEvery     = 60 // steps between two headings
 )
 
 // A sceneLayout has the columns of a scene.
 type sceneLayout struct {
 	p       *page
-	nodes   []string
-	left    int // the column of the first lifeline
+	nodes   []string // that have a lifeline
+	left    int      // the column of the first lifeline
 	spacing int
+	width   int
 }
 
 // writeScenes writes the title, the steps and the logs of each scene.
@@ -43,12 +50,17 @@ func (p *page) writeScenes(scenes []model.Scene) {
 }
 
 func (p *page) writeSceneBody(s *model.Scene) {
-	x := p.layOutScene(s)
-	x.writeNames()
+	_ = p.streamScene(nil, s) // only a writer can fail
+}
 
-	shown := ""
+// streamScene writes the steps, the notes and the logs of a scene. Unless w is nil, it moves a long text there as it goes.
+func (p *page) streamScene(w io.Writer, s *model.Scene) error {
+	x, shown := p.layOutScene(s, p.width), ""
 	for i := range s.Steps {
 		step := &s.Steps[i]
+		if i%namesEvery == 0 {
+			x.writeNames()
+		}
 		if step.FollowsGap {
 			p.line(x.newRow("┆").spans()...)
 		}
@@ -59,36 +71,58 @@ func (p *page) writeSceneBody(s *model.Scene) {
 			shown = step.Time
 		}
 		x.writeLabel(r, step)
+
+		if w == nil {
+			continue
+		}
+		if err := p.flush(w, flushSize); err != nil {
+			return err
+		}
 	}
 
-	p.blank()
-	p.writeSymbols(explainStrokes(s.Steps), s.Notes...)
+	if symbols := explainStrokes(s.Steps); len(symbols)+len(s.Notes) > 0 {
+		p.separate()
+		p.writeSymbols(symbols, s.Notes...)
+	}
 	if slices.ContainsFunc(s.Nodes, func(n model.SceneNode) bool { return n.Log != nil }) {
 		p.writeLogs(s)
 	}
+	return nil
 }
 
-func (p *page) layOutScene(s *model.Scene) *sceneLayout {
-	x := &sceneLayout{p: p, left: termtext.Gap, spacing: laneSpacing}
+// listLanes returns the nodes of a scene that get a lifeline.
+func listLanes(s *model.Scene) []string {
+	isDrawn := map[string]bool{}
 	for _, n := range s.Nodes {
-		if len(s.Nodes) <= maxSequenceNodes { // of more, only those with a step are drawn
-			x.nodes = append(x.nodes, n.Node)
-		}
+		isDrawn[n.Node] = len(s.Nodes) <= mostIdleLanes
 	}
 	for _, step := range s.Steps {
-		x.nodes = append(x.nodes, step.From, step.To)
+		isDrawn[step.From], isDrawn[step.To] = true, true
+	}
+	maps.DeleteFunc(isDrawn, func(node string, isDrawn bool) bool { return !isDrawn || node == "" })
+	return slices.SortedFunc(maps.Keys(isDrawn), compareNames)
+}
+
+// compareNames orders the names of nodes, node9 before node10.
+func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
+
+func (p *page) layOutScene(s *model.Scene, width int) *sceneLayout {
+	x := &sceneLayout{p: p, nodes: listLanes(s), left: termtext.Gap, spacing: laneSpacing, width: width}
+	for _, step := range s.Steps {
 		if step.Time != "" {
 			x.left = max(x.left, len(step.Time)+2*termtext.Gap)
 		}
 	}
-	slices.SortFunc(x.nodes, compareNames)
-	x.nodes = slices.DeleteFunc(slices.Compact(x.nodes), func(n string) bool { return n == "" })
 
-	if x.room() < narrowestLabel || len(x.nodes) >= maxSequenceNodes {
+	timed := x.left
+	if x.room() < narrowestLabel || len(x.nodes) >= mostIdleLanes {
 		x.spacing--
 	}
 	if x.room() < narrowestLabel {
 		x.left = termtext.Gap
+	}
+	if x.room() < leastLabel {
+		x.nodes, x.left = nil, timed
 	}
 	return x
 }
@@ -98,7 +132,7 @@ func (x *sceneLayout) column(k int) int { return x.left + k*x.spacing }
 // indent is the column of the labels.
 func (x *sceneLayout) indent() int { return x.column(len(x.nodes)-1) + 1 + termtext.Gap }
 
-func (x *sceneLayout) room() int { return x.p.width - x.indent() }
+func (x *sceneLayout) room() int { return x.width - x.indent() }
 
 func (x *sceneLayout) newRow(lifeline string) *cellRow {
 	r := newCellRow(x.p, x.indent())
@@ -110,7 +144,8 @@ func (x *sceneLayout) newRow(lifeline string) *cellRow {
 
 // writeNames puts short names above their lifelines, and gives each long one a row.
 func (x *sceneLayout) writeNames() {
-	if longestOf(x.nodes) < x.spacing {
+	isLong := func(name string) bool { return lipgloss.Width(x.p.displayText(name)) >= x.spacing }
+	if len(x.nodes) > 0 && !slices.ContainsFunc(x.nodes, isLong) {
 		r := newCellRow(x.p, x.indent())
 		if title := "node  "; x.left > len(title) {
 			r.put(x.left-len(title), title, faint)
@@ -132,12 +167,14 @@ func (x *sceneLayout) writeNames() {
 
 func toneOfStep(s *model.SceneStep) tone {
 	switch {
-	case s.IsOffending:
+	case s.IsOffending, s.State.IsFault():
 		return badStrong
 	case s.IsEvidence:
 		return strong
 	case s.IsOfProcess, s.IsRejection, s.IsLost:
 		return warn
+	case s.State != "" && s.State != model.StepDone:
+		return faint
 	}
 	return normal
 }
@@ -146,23 +183,31 @@ func (x *sceneLayout) drawStep(s *model.SceneStep) *cellRow {
 	r, t := x.newRow("│"), toneOfStep(s)
 	from, to := x.column(slices.Index(x.nodes, s.From)), x.column(slices.Index(x.nodes, s.To))
 	switch {
-	case s.From == "":
-		return r
-	case s.IsOfProcess:
-		r.put(from, "■", t)
+	case s.From == "", s.State == model.StepOmitted, x.nodes == nil:
 		return r
 	case s.To == "":
-		r.put(from, "●", t)
+		r.put(from, markOfAction(s), t)
 		return r
 	}
 
+	// A line is solid for a message that is known to exist. A cross marks the place where it ends.
 	stroke, tail, head, end := "─", "├", "►", to-1
 	if to < from {
 		tail, head, end = "┤", "◄", to+1
 	}
-	if s.IsLost {
+	switch {
+	case s.IsLost, s.State == model.StepLost:
 		head = "✗"
-	} else if s.IsUnconfirmed {
+	case s.State == model.StepBlocked:
+		stroke, tail, head = "·", "✗", "·"
+	case s.State == model.StepUnavailable:
+		stroke = "·"
+		r.put(to, "✗", t)
+	case s.State == model.StepRejected:
+		tail = "✗"
+	case s.State == model.StepNotLogged, s.State == model.StepExpected:
+		stroke, tail = "·", "│"
+	case s.IsUnconfirmed:
 		stroke = "·"
 	}
 
@@ -172,21 +217,74 @@ func (x *sceneLayout) drawStep(s *model.SceneStep) *cellRow {
 	return r
 }
 
-// writeLabel writes the row of a step with its label. A line of evidence gets its position, and its caption below the wrong value.
-func (x *sceneLayout) writeLabel(r *cellRow, s *model.SceneStep) {
+func markOfAction(s *model.SceneStep) string {
+	switch {
+	case s.IsOfProcess:
+		return "■"
+	case s.IsOfClient:
+		return "◆"
+	case s.State.IsFault():
+		return "✗"
+	case s.State == model.StepNotLogged:
+		return "?"
+	case s.State == model.StepExpected:
+		return "·"
+	}
+	return "●"
+}
+
+// listWords returns the label of a step. It names the nodes if they have no lifelines.
+func (x *sceneLayout) listWords(s *model.SceneStep) (label []span) {
+	if s.State == model.StepOmitted {
+		return nil
+	}
+
 	t := toneOfStep(s)
-	label, caption := []span{styled(t, s.Label), styled(t, s.Text)}, []span{styled(t, s.Caption)}
+	if x.nodes == nil && s.From != "" {
+		label = append(label, styled(strong, strings.TrimSuffix(s.From+"->"+s.To, "->")))
+	}
+	label = append(label, styled(t, s.Label), styled(t, s.Text))
+	if x.nodes == nil && s.IsLost {
+		label = append(label, styled(t, "(not received)"))
+	}
 	if s.Count > 1 {
 		label = append(label, styled(strong, "×"+phrase.Count(s.Count)))
 	}
+	return label
+}
+
+// listSources returns the positions that follow the label of a step, and its quoted line.
+func (x *sceneLayout) listSources(s *model.SceneStep) (positions, quote []span) {
+	lines := s.Lines
+	switch {
+	case s.State != "": // the diagram of a write has no room for them
+		return nil, nil
+	case len(lines) == 1 && lines[0].Text != "" && !x.p.omitsQuotes:
+		return nil, []span{positionSpan(lines[0].Source, lines[0].Line), withLeadingSpaces(2, styled(faint, lines[0].Text))}
+	case len(lines) == 0 && s.IsEvidence:
+		lines = []model.Quote{{Source: s.At.Source, Line: s.At.Line}}
+	}
+
+	for _, q := range lines {
+		positions = append(positions, withLeadingSpaces(2, positionSpan(q.Source, q.Line)))
+	}
+	return positions, nil
+}
+
+// writeLabel writes the row of a step with its label. A line of evidence gets its caption below the wrong value, and then its text.
+func (x *sceneLayout) writeLabel(r *cellRow, s *model.SceneStep) {
+	t := toneOfStep(s)
+	label, caption := x.listWords(s), []span{styled(t, s.Caption)}
+	positions, quote := x.listSources(s)
 
 	lines := x.p.breakLines(x.room(), label)
-	if position := withLeadingSpaces(2, positionSpan(s.At.Source, s.At.Line)); s.IsEvidence {
-		if longer := x.p.breakLines(x.room(), append(label, position)); len(longer) == len(lines) {
-			lines = longer
-		} else {
-			caption = append(caption, position)
-		}
+	if longer := x.p.breakLines(x.room(), append(label, positions...)); len(longer) == len(lines) {
+		lines = longer
+	} else {
+		caption = append(caption, positions...)
+	}
+	if len(lines) == 0 {
+		lines = [][]span{nil}
 	}
 
 	marked, column, mark := len(lines)-1, 0, styled(t, "└")
@@ -206,6 +304,10 @@ func (x *sceneLayout) writeLabel(r *cellRow, s *model.SceneStep) {
 		if i == marked && hasMark {
 			x.writeMark(column, mark, caption)
 		}
+	}
+
+	for _, words := range x.p.breakLines(x.room()-termtext.Gap, quote) {
+		x.writeWords(x.newRow("│"), termtext.Gap, words)
 	}
 }
 
@@ -262,10 +364,11 @@ func explainStrokes(steps []model.SceneStep) (notes []string) {
 	return notes
 }
 
-// scene writes a scene as a block of text. Mermaid can neither mark a value nor draw the logs.
+// scene writes a scene as a block of text, since Mermaid can neither mark a value nor draw the logs. The evidence is quoted above it.
 func (d *document) scene(s *model.Scene) {
 	p := newPage(Options{Width: blockWidth, Names: &d.names})
 	p.dir = positionSpan(d.dir, 0).text
+	p.omitsQuotes = true
 	p.writeSceneBody(s)
 	d.drawing(escapeMarkdown(s.Title), p.b.String())
 }
@@ -280,4 +383,11 @@ func (p *page) writeSymbols(symbols []string, remarks ...string) {
 		p.wrap([]span{styled(normal, "  ")}, spans...)
 	}
 	p.writeNote(strings.Join(remarks, " "))
+}
+
+// writeNote writes a remark below a drawing or a table, unless it is empty.
+func (p *page) writeNote(text string) {
+	if text != "" {
+		p.wrap([]span{styled(normal, "  ")}, styled(faint, text))
+	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
-// A SceneView is the reply to a question about a finding, a term or a line.
+// A SceneView is the reply to a question about a finding, a term, a line or a key, or has all events of a group.
 type SceneView struct {
 	Scene    *model.Scene
 	Election *model.Election // nil unless it is about a term
@@ -34,7 +34,9 @@ func (v *SceneView) Write(w io.Writer, o Options) error {
 		p.blank()
 	}
 	if len(v.Scene.Steps) > 0 {
-		p.writeSceneBody(v.Scene)
+		if err := p.streamScene(w, v.Scene); err != nil {
+			return err
+		}
 	}
 	if v.IsOfLine {
 		p.blank()
@@ -44,8 +46,7 @@ func (v *SceneView) Write(w io.Writer, o Options) error {
 		p.writeNote(strings.Join(v.Scene.Notes, " "))
 	}
 
-	_, err := io.WriteString(w, p.b.String())
-	return err
+	return p.flush(w, 0)
 }
 
 func listTitles(titles ...string) (row []span) {

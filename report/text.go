@@ -353,10 +353,3 @@ func (p *page) list(items [][]span) {
 		p.wrap([]span{styled(faint, "  - ")}, item...)
 	}
 }
-
-func (p *page) gates(pic picture) {
-	p.blank()
-	p.writePicture(pic, 2)
-	p.blank()
-	p.writeLegend(pic, 2)
-}

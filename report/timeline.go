@@ -414,7 +414,8 @@ func toDuration(n *int64) *time.Duration {
 	return new(time.Duration(*n))
 }
 
-func groupTitle(name string) string {
+// GroupTitle returns the heading of a group.
+func GroupTitle(name string) string {
 	if name == "" {
 		return "Cluster"
 	}

@@ -6,9 +6,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
@@ -29,17 +31,21 @@ type TimelineView struct {
 
 	// Stress may be a run with a witness. If that is the answer, it takes the place of the write.
 	Stress *model.StressRun
+
+	// Quoted has the lines that the first screen quotes and the main scene lacks. It may be nil.
+	Quoted *model.Scene
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.
 type TimelinePart struct {
 	Judged     *model.Group      // may be nil
 	Transcript *model.Transcript // only the summary does without its messages and proposals
-	Write      *WritePath        // nil if the logs show none
+	Write      *chart.Entry      // nil if the logs show none
 	Links      []Link
 	Scenes     []model.Scene // of the findings on its group, the main one first
 
-	Life, Lives int // Life counts from 0
+	Life, Lives int           // Life counts from 0
+	Resolution  time.Duration // of the timestamps of Write; 0 without one
 }
 
 const (
@@ -51,19 +57,23 @@ const (
 func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 	v = maskInput(v, o)
 	p := v.newPage(o)
-	for i := range v.Parts {
-		part := &v.Parts[i]
-		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; !isAnotherLife && !v.isOfWitness() {
-			brief := *part
-			brief.Scenes = part.Scenes[:min(len(part.Scenes), 1)]
-			if len(brief.Scenes) > 0 && brief.Scenes[0].IsSecondary {
-				brief.Scenes = nil
-			}
-			if len(brief.Scenes) > 0 && !part.Write.isHeldUp() { // a write that Raft has completed says nothing about a finding
-				brief.Write = nil
-			}
-			p.writePart(&brief, foldLinks(part.Links, part.findLeader()))
+	for i, part := range v.Parts {
+		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; isAnotherLife {
+			continue
 		}
+
+		part.Scenes = part.MainScenes()
+		part.Links = foldLinks(part.Links, part.findLeader())
+		if len(part.Scenes) > 0 && !part.isHeldUp() { // a write that Raft has completed says nothing about a finding
+			part.Write = nil
+		}
+		if v.isOfWitness() {
+			part.Write, part.Links = nil, nil
+		}
+		v.writePart(p, &part, i == 0)
+	}
+	if len(v.Parts) == 0 {
+		v.writeQuoted(p)
 	}
 
 	events := v.Events
@@ -89,7 +99,10 @@ func (v *TimelineView) WriteFull(w io.Writer, o Options) error {
 	v = maskInput(v, o)
 	p := v.newPage(o)
 	for i := range v.Parts {
-		p.writePart(&v.Parts[i], v.Parts[i].Links)
+		v.writePart(p, &v.Parts[i], i == 0)
+	}
+	if len(v.Parts) == 0 {
+		v.writeQuoted(p)
 	}
 
 	if len(v.Events) > 0 {
@@ -105,7 +118,7 @@ func (v *TimelineView) WriteFull(w io.Writer, o Options) error {
 		}
 
 		p.blank()
-		p.line(styled(strong, groupTitle(part.Transcript.Group)))
+		p.line(styled(strong, GroupTitle(part.Transcript.Group)))
 		p.writeTotals(part.Transcript)
 		if err := p.writeListing(w, part.Transcript, part.Judged); err != nil {
 			return err
@@ -136,12 +149,12 @@ func (v *TimelineView) newPage(o Options) *page {
 	p.short = v.shortenIDs()
 	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
 
-	hasContent := len(v.Events) > 0 || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
+	hasContent := len(v.Events) > 0 || v.Quoted != nil || slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
 		return part.Write != nil || len(part.Links)+len(part.Scenes) > 0
 	})
 	hasWrite := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool { return part.Write != nil })
 	isExplained := slices.ContainsFunc(v.Parts, func(part TimelinePart) bool {
-		return part.Write.isHeldUp() && part.Write.Outcome == WriteStuck
+		return part.isHeldUp() && part.Write.Outcome == chart.Stuck
 	})
 
 	switch a := v.Answer; {
@@ -180,22 +193,52 @@ func (part *TimelinePart) findLeader() string {
 	if part.Write == nil {
 		return ""
 	}
-	return part.Write.findLeader()
+	return part.Write.Leader
 }
 
-// writePart writes the write of a part, the lines at which its messages end, and the given links.
-func (p *page) writePart(part *TimelinePart, links []Link) {
-	if part.Write == nil && len(links)+len(part.Scenes) == 0 {
+func (part *TimelinePart) isHeldUp() bool { return part.Write != nil && part.Write.IsHeldUp }
+
+// MainScenes returns the scene of the headline's finding, if there is one.
+func (part *TimelinePart) MainScenes() []model.Scene {
+	if len(part.Scenes) == 0 || part.Scenes[0].IsSecondary {
+		return nil
+	}
+	return part.Scenes[:1]
+}
+
+func (v *TimelineView) writeQuoted(p *page) {
+	if v.Quoted != nil {
+		p.writeScenes([]model.Scene{*v.Quoted})
+	}
+}
+
+// writePart writes the write of a part, the lines at which its messages end, its scenes and its links. The first part has v.Quoted.
+func (v *TimelineView) writePart(p *page, part *TimelinePart, isFirst bool) {
+	if part.Write != nil || len(part.Links)+len(part.Scenes) > 0 {
+		p.writeFindings(part)
+	}
+	if isFirst {
+		v.writeQuoted(p)
+	}
+	if len(part.Links) == 0 {
 		return
 	}
 
+	p.separate()
+	p.writeLinks(part.Links, part.Judged, part.Write)
+	if slices.ContainsFunc(part.Links, func(l Link) bool { return countWaiting(part.Write, &l) != "" }) {
+		p.writeNote(fmt.Sprintf("%s: how many arrived while entry %d waited, as rows H1 to H3 count.", waitColumn, part.Write.Index))
+	}
+}
+
+func (p *page) writeFindings(part *TimelinePart) {
 	p.separate()
 	if part.Lives > 1 {
 		p.wrap(nil, styledf(warn, "The cluster was bootstrapped %s. This is number %d; --full shows all.", phrase.Times(part.Lives), part.Life+1))
 	}
 	switch group := part.Transcript.Group; {
 	case part.Write != nil:
-		p.writeDiagram(part.Write)
+		p.writeEntry(part.Write, false)
 	case len(part.Scenes) > 0:
 	case group != "":
 		p.wrap(nil, styledf(strong, "No write of group %s is logged.", group))
@@ -204,15 +247,6 @@ func (p *page) writePart(part *TimelinePart, links []Link) {
 	}
 	p.writeLosses(part.Transcript)
 	p.writeScenes(part.Scenes)
-
-	if len(links) == 0 {
-		return
-	}
-	p.blank()
-	p.writeLinks(links, part.Judged, part.Write)
-	if slices.ContainsFunc(links, func(l Link) bool { return part.Write.countWaiting(&l) != "" }) {
-		p.writeNote(fmt.Sprintf("%s: how many arrived while entry %d waited, as rows H1 to H3 count.", waitColumn, part.Write.Index))
-	}
 }
 
 // describeRest says what --full adds to a summary that omits some events, or returns "".
@@ -262,8 +296,8 @@ func (v *TimelineView) findStart() model.Stamp {
 		return phrase.DecodeStamp(&v.Stress.Witness.Operations[0].Began)
 	}
 
-	var w *WritePath
-	if len(v.Parts) > 0 && v.Parts[0].Write != nil && v.Parts[0].Write.Appended != nil {
+	var w *chart.Entry
+	if len(v.Parts) > 0 && v.Parts[0].Write != nil && v.Parts[0].Write.Appended != model.NoStamp {
 		w = v.Parts[0].Write
 	}
 
@@ -273,5 +307,5 @@ func (v *TimelineView) findStart() model.Stamp {
 	if w == nil {
 		return model.NoStamp
 	}
-	return w.Appended.Time
+	return w.Appended
 }

@@ -4,28 +4,18 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// stuckView returns the timeline of a write whose one follower responds in vain, and whose clock is an hour ahead.
+// stuckView returns the timeline of a write whose one follower responds in vain.
 func stuckView(leader, follower string) *report.TimelineView {
-	const start = model.Stamp(1_760_000_000 * time.Second)
-	at := func(d time.Duration) *report.Instant {
-		return &report.Instant{Time: start + model.Stamp(d), Line: 1}
-	}
+	write := lostResponse(leader, follower, "MsgApp")
+	write.Origin = "Leader " + leader + " appended it in term 2."
+	write.Places = []model.Place{{Node: follower, Traffic: &model.Traffic{ResponsesSent: new(23), ResponsesReceived: new(0)}}}
 
-	n := report.WriteNode{Name: follower, IsLogged: true, Offset: time.Hour,
-		Stop:    &report.WriteStop{Step: report.StepAcknowledged, LastSeen: "raft.go:506"},
-		Traffic: &model.Traffic{ResponsesSent: new(23), ResponsesReceived: new(0)}}
-	n.Steps[report.StepSent], n.Steps[report.StepReceived] = at(0), at(time.Hour+2100*time.Microsecond)
-	n.Steps[report.StepAnswered] = at(time.Hour + 2200*time.Microsecond)
-
-	write := &report.WritePath{Index: 5, Outcome: report.WriteStuck, Leader: leader, Term: new(uint64(2)), Appended: at(0),
-		Nodes: []report.WriteNode{{Name: leader, IsLeader: true}, n}}
 	link := report.Link{From: follower, To: leader, Type: model.MsgAppResp, Sent: 31, Delivered: 8, Lost: 19, InFlight: 4}
 	return &report.TimelineView{Parts: []report.TimelinePart{{Transcript: &model.Transcript{}, Write: write, Links: []report.Link{link}}}}
 }
@@ -37,11 +27,10 @@ func TestTimelineSummary(t *testing.T) {
 		want             []string
 	}{
 		{"1", "2", 100, []string{
-			`\AEntry 5 is stuck\. Leader 1 appended it in term 2 at 08:53:20\.000\.\n`,
-			`\n  2 +\+0\.0 ms +\+2\.1 ms +\+2\.2 ms +never: 0 of 23 arrived, last seen at raft\.go:506\n`,
-			`node 2 are corrected for an estimated clock offset`,
+			`\AEntry 5 is stuck\. Leader 1 appended it in term 2\.\n`,
+			`\n  │✗──┤  reply #5 ×3 not received\n`,
 			`\n  2->1 +MsgAppResp +31 +8 +19 +4 +0 of 23\n`}},
-		{"1", "2", 50, []string{`RESPONSE RECEIVED never: 0 of 23 arrived\n`, `last seen at raft\.go:506`, `31 +8 +19 +0 of 23\n`}},
+		{"1", "2", 50, []string{`reply #5 ×3 not received\n`, `31 +8 +19 +0 of 23\n`}},
 		{"orders-production-europe-west-0", "orders-production-europe-west-1", 80, []string{`\n  …\S*west-1->…\S*west-0 +MsgAppResp +31 `}},
 		{"\x1b[2Ja", "b\nc", 80, []string{`\A[^\x1b]*\z`}},
 	} {
@@ -60,14 +49,14 @@ func TestTimelineSummary(t *testing.T) {
 func TestTimelineShowsCounts(t *testing.T) {
 	at := model.Stamp(phrase.TimeOfCount(42).UnixNano())
 	view := stuckView("1", "2")
-	view.Parts[0].Write.Appended.Time = at
+	view.Parts[0].Write.Appended = at
 	view.Events = []model.Saying{{Event: &model.Event{Time: at, Node: 1}, Node: "1", Says: "starts", Times: 1}}
 
 	var b strings.Builder
 	if err := view.WriteSummary(&b, report.Options{Width: 100}); err != nil {
 		t.Fatal(err)
 	}
-	if want := `(?s)in term 2 at count 42\..*\nEvents\n +count 42 {5}\S`; !regexp.MustCompile(want).MatchString(b.String()) {
+	if want := `\nEvents\n +count 42 {5}\S`; !regexp.MustCompile(want).MatchString(b.String()) {
 		t.Errorf("no match for %s in\n%s", want, &b)
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
-	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // writeTimes draws the steps of a write as a waterfall. t may be nil.
@@ -15,7 +15,7 @@ import (
 //	network to 2 and back   2.4 ms  ·
 //	follower 2              415 ms  ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━
 //	committing on leader 1  0.1 ms                                         ·
-func (p *page) writeTimes(t *sequence.Times) {
+func (p *page) writeTimes(t *chart.Times) {
 	const longestBar, shortestBar = 40, 8
 	if t == nil {
 		return
@@ -82,7 +82,7 @@ func (f *fullReport) writeLatency(t *screen.LatencyTable) {
 }
 
 // listParts returns the steps of a write as a sentence that breaks only between them.
-func listParts(tone tone, t *sequence.Times) (spans []span) {
+func listParts(tone tone, t *chart.Times) (spans []span) {
 	for _, part := range t.Parts {
 		spans = append(spans, keepTogether(tone, part.Label+": "+part.Text+","))
 	}

@@ -13,16 +13,13 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The gates, impossible states and verdicts by the names that reports use, in order.
+// The impossible states and verdicts by the names that reports use, in order.
 var (
-	gateNames  = answer.Gates
 	stateNames = []string{causes.TwoLeaders, causes.CommittedConflict, causes.DoubleVote,
 		causes.TermRegressed, causes.CommitRegressed, causes.LogRegressed,
 		causes.LogLost, causes.LeaderUnmatched, causes.ProgressBroken, causes.AppliedAhead, causes.WrongPeerAddress, causes.DuplicateID}
 	runVerdicts = []model.RunVerdict{model.Unsafe, model.Fault, model.Undecided, model.Degraded, model.Healthy}
 )
-
-func gateRank(name string) int { return slices.Index(gateNames, name) }
 
 // groupsWorstFirst returns the groups, worst first and otherwise in their original order.
 func groupsWorstFirst(r *model.Report) []*model.Group {

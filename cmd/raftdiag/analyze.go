@@ -392,6 +392,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	}
 	if x.areLogsTemporary {
 		o.Command, o.Arguments, o.Links = "", "", nil
+		drawn.DropCommands()
 	}
 	if o.Arguments == "" && q.Redactor == nil { // a line that no rule has read may have any name in it
 		o.Unkept = &report.UnkeptInput{Lines: surroundings, Keep: "--keep-input FILE"}

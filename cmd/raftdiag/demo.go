@@ -25,7 +25,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 )
 
 // demoTime leaves time for an election, a few commits, the fault, and a wait long enough to count as a stall.
@@ -268,7 +268,7 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 // diagnose analyzes the nodes' logs, writes the reports of -o, and follows the stuck write, which may be nil. Without --keep the
 // reports use bare file names, because the directory is deleted before the user sees them.
 func (d *demo) diagnose(ctx context.Context, dir string,
-	stdout, stderr io.Writer) (r *model.Report, write *report.WritePath, err error) {
+	stdout, stderr io.Writer) (r *model.Report, write *chart.Entry, err error) {
 	reports, err := withAbsolutePaths(d.reports)
 	if err != nil {
 		return nil, nil, err

@@ -22,6 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 )
 
 const (
@@ -31,7 +32,7 @@ const (
 
 // print writes the timeline of the stuck write, the diagnosis and the footer to w. The last two fit the terminal of stdout. The
 // timeline takes no row from them: on a small terminal it scrolls out of view, and the footer says so.
-func (d *demo) print(w, stdout io.Writer, r *model.Report, write *report.WritePath, differs []string) error {
+func (d *demo) print(w, stdout io.Writer, r *model.Report, write *chart.Entry, differs []string) error {
 	o := renderOptions(stdout, d.color)
 	if d.keep != "" {
 		o.Arguments = shell.Files(d.keep)
@@ -62,19 +63,24 @@ func (d *demo) print(w, stdout io.Writer, r *model.Report, write *report.WritePa
 	return err
 }
 
-// drawWrite returns the sequence diagram of a write if that fits into some rows, and otherwise its table. Each ends with a blank row.
-func drawWrite(write *report.WritePath, o report.Options, rows int) (string, error) {
+// drawWrite returns the drawing of a write, with a blank row. If that does not fit into some rows, it has only the steps: the diagnosis
+// follows, and says where they stop.
+func drawWrite(write *chart.Entry, o report.Options, rows int) (string, error) {
 	if write == nil {
 		return "", nil
 	}
 
 	var b strings.Builder
-	if err := report.Diagram(&b, write, o); err != nil || countRows(b.String()) < rows {
+	if err := report.StuckWrite(&b, write, o); err != nil || countRows(b.String()) < rows || write.Diagram == nil {
 		return b.String() + "\n", err
 	}
 
+	short := *write
+	short.Times, short.Diagram = nil, &chart.Diagram{Writes: slices.Clone(write.Diagram.Writes)}
+	short.Diagram.Writes[0].Times = nil
+
 	b.Reset()
-	err := report.StuckWrite(&b, write, o)
+	err := report.StuckWrite(&b, &short, o)
 	return b.String() + "\n", err
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 )
 
 // timelineSchema is the version of the JSON that the timeline command writes.
@@ -26,7 +27,7 @@ func newTimeline() *cobra.Command {
 		specs        []string
 		formats      []string
 		index, term  uint64
-		line         string
+		line, key    string
 		slowest      bool
 		from, to     string
 		since, until string
@@ -46,7 +47,8 @@ around its evidence, with the wrong value marked, and the nodes' logs if entries
 lost or in conflict. For a healthy cluster, it draws the last write.
 It then counts the messages on each link, and lists the events in time order: starts,
 elections, losses, failed connections and slow operations.
-For logs without Raft messages, it prints only the state and the events.
+It has every line that the first screen quotes, and for a stress run the operations
+that failed. For logs without Raft messages, there is no write and no link.
 
 The events are those around the start of the incident, or all between --since and
 --until. --full lists every event, message and proposal. For a traced test, the
@@ -59,8 +61,11 @@ response that a line belongs to, on both nodes, or else the line's entry, and ea
 node's role, term, commit and applied index at that line. --term shows an election:
 the candidates' last entries, each vote, the winner and what it committed.
 
---columns prints all events in one column per node instead, followed by the leader's
-view of each follower's log (match and next). --topic filters the events.
+--key follows a put of raftdiag stress to its entry and its reads, and says so if
+the entry is uncertain.
+
+--columns draws all events on one lifeline per node instead, with each change of a
+follower's match and next index. --topic filters the events.
 
 Without --group, timeline shows the worst affected group and lists the others on
 standard error. --since and --until accept RFC 3339 (2025-10-20T12:00:00Z), a time
@@ -69,6 +74,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
   raftdiag timeline logs/ --group orders-7 --index 1841
   raftdiag timeline logs/ --slowest --since 5m
   raftdiag timeline logs/ --term 8
+  raftdiag timeline stress-run/ --key k3f9a100387
   raftdiag timeline logs/ --line node2.log:1196
   raftdiag timeline logs/ --full --from 1 --to 2 --since 30s
   raftdiag timeline etcd-1.log etcd-2.log etcd-3.log --since 5m
@@ -99,7 +105,11 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				}
 			}
 
-			var grid *grid
+			if cmd.Flags().Changed("key") && key == "" {
+				return exit.Usagef("--key is empty (hint: pass the $K or the $N of a put)")
+			}
+
+			var selectedTopics chart.Topics
 			if columns || len(topics) > 0 {
 				if !columns {
 					return exit.Usagef("--topic requires --columns")
@@ -114,7 +124,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				if slices.ContainsFunc(outs, func(o output) bool { return o.format != "text" }) {
 					return exit.Usagef("--columns supports only text output")
 				}
-				if grid, err = newGrid(topics); err != nil {
+				if selectedTopics, err = parseTopics(topics); err != nil {
 					return err
 				}
 			}
@@ -136,7 +146,8 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			}
 
 			stderr := cmd.ErrOrStderr()
-			request := timelineRequest{query: q, window: window, index: model.Index(index), from: from, to: to, grid: grid,
+			request := timelineRequest{query: q, window: window, index: model.Index(index), from: from, to: to,
+				key: key, isOfColumns: columns, topics: selectedTopics,
 				line: selected, term: model.Term(term), hasIndex: cmd.Flags().Changed("index"), isSlowest: slowest, isFull: full,
 				hasText: hasFormat(outs, "text"), hasJSON: hasFormat(outs, "json"), warnings: stderr}
 			if quiet {
@@ -154,10 +165,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				if format == "json" {
 					return writeJSON(w, maskUnless(q.ShowsPayloads, newTimelineJSON(found)))
 				}
-				if err := request.writeText(w, found, o); err != nil || found.scene == nil {
-					return err
-				}
-				return found.scene.Write(w, o)
+				return request.writeText(w, found, o)
 			})
 		},
 	}
@@ -170,14 +178,15 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags.Uint64Var(&term, "term", 0, "show the election of this `TERM`")
 	flags.BoolVar(&slowest, "slowest", false, "follow the write that took longest")
 	flags.StringVar(&line, "line", "", "show the exchange or the entry of `FILE:LINE`, and each node's state")
+	flags.StringVar(&key, "key", "", "follow the put of this `KEY` of a stress run to its entry and its reads")
 	flags.BoolVar(&full, "full", false, "list every message, proposal and event")
 	flags.StringVar(&from, "from", "", "only messages from this `NODE`")
 	flags.StringVar(&to, "to", "", "only messages to this `NODE`")
 	flags.StringVar(&since, "since", "", "start at `TIME`, or this long before the end of the logs")
 	flags.StringVar(&until, "until", "", "stop at `TIME`, or this long before the end of the logs")
 	flags.BoolVar(&columns, "columns", false, "show all events in one column per node")
-	flags.StringArrayVar(&topics, "topic", nil, "with --columns, only this `TOPIC` (repeatable): "+strings.Join(report.TopicNames(), ", "))
-	_ = cmd.RegisterFlagCompletionFunc("topic", cobra.FixedCompletions(report.TopicNames(), cobra.ShellCompDirectiveNoFileComp))
+	flags.StringArrayVar(&topics, "topic", nil, "with --columns, only this `TOPIC` (repeatable): "+strings.Join(chart.TopicNames(), ", "))
+	_ = cmd.RegisterFlagCompletionFunc("topic", cobra.FixedCompletions(chart.TopicNames(), cobra.ShellCompDirectiveNoFileComp))
 	judgeFlags(cmd, &q)
 	maxGroupsFlag(cmd, &q.MaxGroups)
 	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
@@ -187,21 +196,26 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	return cmd
 }
 
-// writeText writes what precedes the scene of a term or a line, or else the whole result.
-func (x *timelineRequest) writeText(w io.Writer, found *timelineResult, o report.Options) error {
+// writeText writes the view that the flags select, and then the scenes.
+func (x *timelineRequest) writeText(w io.Writer, found *timelineResult, o report.Options) (err error) {
 	switch {
-	case found.exchange != nil:
-		return report.Exchange(w, found.exchange, o)
-	case x.grid != nil:
-		return x.grid.write(w, o)
 	case x.isFull:
-		return found.view.WriteFull(w, o)
+		err = found.view.WriteFull(w, o)
 	case x.index != 0:
-		return found.view.WriteEntry(w, o)
-	case found.scene != nil:
-		return nil
+		err = found.view.WriteEntry(w, o)
+	case len(found.scenes) == 0:
+		err = found.view.WriteSummary(w, o)
 	}
-	return found.view.WriteSummary(w, o)
+
+	for i, scene := range found.scenes {
+		if err == nil && i > 0 {
+			_, err = io.WriteString(w, "\n")
+		}
+		if err == nil {
+			err = scene.Write(w, o)
+		}
+	}
+	return err
 }
 
 var timelineFormats = []string{"text", "json"}

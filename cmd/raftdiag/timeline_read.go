@@ -20,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -32,9 +33,10 @@ type timelineRequest struct {
 	line     model.Position // zero without --line
 	term     model.Term     // 0 without --term
 	from, to string
-	grid     *grid // receives the events; nil without --columns
+	key      string       // empty without --key
+	topics   chart.Topics // of --columns
 
-	hasIndex, isSlowest, isFull, hasText, hasJSON bool
+	hasIndex, isSlowest, isFull, isOfColumns, hasText, hasJSON bool
 
 	warnings io.Writer
 
@@ -47,16 +49,15 @@ type timelineResult struct {
 	transcripts []model.Transcript // one for each life of each group
 	sayings     []model.Saying     // of the lines that are no Raft messages or states
 	names       model.NodeNames
-	exchange    *report.ExchangePath // takes the place of view, if --line is a message
-	scene       *report.SceneView    // of --term or --line
+	scenes      []*report.SceneView // of --term, --line or --key, or of each group for --columns
 }
 
 // hasView reports whether the request prints the stuck write.
-func (x *timelineRequest) hasView() bool { return x.hasText && x.grid == nil }
+func (x *timelineRequest) hasView() bool { return x.hasText && !x.isOfColumns }
 
 // listsMessages reports whether an output needs each message, which takes far more memory than their counts.
 func (x *timelineRequest) listsMessages() bool {
-	return x.hasJSON || x.grid != nil || x.isFull || x.index != 0
+	return x.hasJSON || x.isFull || x.index != 0
 }
 
 // read reads the inputs and selects what the flags ask for.
@@ -124,8 +125,13 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		return nil, err
 	}
 
-	if x.term != 0 {
+	switch {
+	case x.term != 0:
 		return x.describeTerm(logs, rep, groups)
+	case x.key != "":
+		return x.describeKey(logs, rep, groups, f)
+	case x.isOfColumns:
+		return x.describeAll(logs, rep, groups, f, names), nil
 	}
 
 	// The range of --slowest selects the write, whose messages may lie outside of it.
@@ -145,8 +151,8 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		found.transcripts = x.listTranscripts(buildListings(logs, groups), rep, f)
 	}
 	if line != nil {
-		found.scene = logs.DescribeStates(rep, line)
-		found.transcripts[0].Scene = found.scene.Scene
+		found.scenes = append(found.scenes, logs.DescribeLine(rep, line, x.query.ShowsPayloads))
+		found.transcripts[0].Scene = found.scenes[0].Scene
 	}
 	if len(all.Groups()) <= 1 {
 		chosen = x.query.Groups // server logs may name groups that have no messages
@@ -158,9 +164,6 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		found.view = x.buildView(logs, rep, groups, found, f)
 		found.view.Heading = heading
 	}
-	if x.grid != nil {
-		x.grid.addChronology(found.sayings, timeline.Filter{})
-	}
 
 	x.dropSilent(found, all, f)
 	return found, nil
@@ -170,8 +173,8 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*model.Report, error) {
 	choosesGroup := len(x.query.Groups) == 0 && len(logs.Timelines.Groups()) > 1
 	mayHaveLosses := logs.Calls != nil && len(logs.Calls.Clusters) > 0
-	selectsOne := x.index != 0 || x.term != 0 || x.isSlowest || !x.line.IsZero()
-	if !x.hasView() && !choosesGroup && !mayHaveLosses && !selectsOne {
+	selectsOne := x.index != 0 || x.term != 0 || x.isSlowest || !x.line.IsZero() || x.key != ""
+	if !x.hasText && !choosesGroup && !mayHaveLosses && !selectsOne {
 		return nil, nil
 	}
 
@@ -282,9 +285,6 @@ func (x *timelineRequest) listTranscripts(groups []listing, rep *model.Report, f
 				transcript.Notes = append(transcript.Notes, group.note)
 			}
 			list = append(list, transcript)
-			if x.grid != nil {
-				x.grid.add(t, &list[len(list)-1], f)
-			}
 		}
 		if judged != nil {
 			list[len(list)-1].Losses = answer.ListLosses(judged)
@@ -378,8 +378,24 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *model.Report, grou
 	}
 	if g := answer.MainGroup(rep); g != nil && f == (timeline.Filter{}) {
 		view.Stress = g.Stress
+		view.Quoted = x.drawQuotes(logs, rep, groups, &view)
 	}
 	return view
+}
+
+// drawQuotes returns the scene of the evidence that a view lacks, or nil. That of another group or of several runs has no place in it.
+func (x *timelineRequest) drawQuotes(logs *analysis.Logs, rep *model.Report, groups [][]*timeline.Timeline,
+	view *report.TimelineView) *model.Scene {
+	isOfOtherGroup := len(x.query.Groups) > 0 && !slices.Equal(x.query.Groups, []string{answer.MainGroup(rep).Group})
+	if view.Answer != rep.Answer || isOfOtherGroup {
+		return nil
+	}
+
+	var drawn []model.Scene
+	if len(view.Parts) > 0 {
+		drawn = view.Parts[0].MainScenes()
+	}
+	return logs.DrawQuotes(rep, slices.Concat(groups...), drawn)
 }
 
 // withTranscripts gives each life of a group its messages. A life that began after the test had failed has nothing else.

@@ -23,8 +23,30 @@ func (about subject) isDatedRecovery(g *model.Group) bool {
 
 // sayRecovery returns the headline of a past incident, as in "No leader for 13 s from 16:01:47 UTC."
 func (s *Source) sayRecovery(g *model.Group, found *model.Findings, isStartUnknown bool) string {
-	key, from, to := "past/incident", phrase.ParseTime(found.Since()), phrase.ParseTime(found.Symptom.Until)
-	e := subjectOfFindings(found).findIncident(g)
+	key, from, to := dateRecovery(g, subjectOfFindings(found).findIncident(g), found.Since(), found.Symptom.Until)
+
+	v := phrase.Values{What: "at " + s.Clock(from)}
+	if isStartUnknown && !to.IsZero() {
+		v.What = "until " + s.Clock(to)
+	} else if took := to.Sub(from); took >= 10*time.Millisecond {
+		v.What, v.Took = "from "+s.Clock(from), took
+	}
+	return v.Fill(sentences[key])
+}
+
+// PeriodOf returns the period of an answer's incident, as its screen states it. A time that is unknown or yet to come is zero.
+func PeriodOf(a *model.Answer, g *model.Group) (from, to time.Time) {
+	e := FindIncident(a, g)
+	if a.State == model.Recovered && e != nil && !hasMessages(g, e) {
+		_, from, to = dateRecovery(g, e, a.Since, a.Until)
+		return from, to
+	}
+	return phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
+}
+
+// dateRecovery returns the sentence for a past incident, and its period. e may be nil.
+func dateRecovery(g *model.Group, e *model.Episode, since, until *string) (key string, from, to time.Time) {
+	key, from, to = "past/incident", phrase.ParseTime(since), phrase.ParseTime(until)
 	hasSpan := e != nil && e.Start != nil && e.End != nil
 	if hasSpan && e.Impact == model.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
@@ -41,14 +63,7 @@ func (s *Source) sayRecovery(g *model.Group, found *model.Findings, isStartUnkno
 			from, to = trimLed(g, from, to, 10*time.Second)
 		}
 	}
-
-	v := phrase.Values{What: "at " + s.Clock(from)}
-	if isStartUnknown && !to.IsZero() {
-		v.What = "until " + s.Clock(to)
-	} else if took := to.Sub(from); took >= 10*time.Millisecond {
-		v.What, v.Took = "from "+s.Clock(from), took
-	}
-	return v.Fill(sentences[key])
+	return key, from, to
 }
 
 // trimLed removes from either end of a period the time in which the group had a leader, if that exceeds both slack and a

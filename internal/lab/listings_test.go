@@ -18,6 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -43,9 +44,12 @@ func listOutputs(t *testing.T, logs simapp.Logs) (decoded any) {
 		"events": listEventLines(t, life), "table": listTableIndexes(t, r, life), "page": listPageIndexes(l.Picture(r, recorder))}
 
 	view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: &transcript}}}
+	all := l.DescribeAll(r, life.Group, lives[len(lives)-1:], nil, chart.Selection{})
+	all.Scene.Steps = all.Scene.Steps[:min(len(all.Scene.Steps), 3*mostListed)]
+
 	var listing, columns strings.Builder
 	o := report.Options{Width: 400}
-	if err := errors.Join(view.WriteFull(&listing, o), newColumns(life).Write(&columns, o)); err != nil {
+	if err := errors.Join(view.WriteFull(&listing, o), all.Write(&columns, o)); err != nil {
 		t.Fatal(err)
 	}
 	outputs["listing"], outputs["columns"] = listRows(listing.String(), dir), listRows(columns.String(), dir)
@@ -64,7 +68,7 @@ func listOutputs(t *testing.T, logs simapp.Logs) (decoded any) {
 }
 
 // otherNumbers matches the times and counts of a listing, which would be taken for indexes.
-var otherNumbers = regexp.MustCompile(`\d+:\d\d:[\d.]+|\d+ times|entries=\d+`)
+var otherNumbers = regexp.MustCompile(`\d+:\d\d:[\d.]+|\d+ times|entries=\d+|×\d+`)
 
 // listRows splits a text without those, its directory and its padding, which depend on the test and on the width of numbers.
 func listRows(text, dir string) (rows []string) {
@@ -102,14 +106,6 @@ func listEventLines(t *testing.T, life *timeline.Timeline) (lines []json.RawMess
 		}
 	}
 	return lines
-}
-
-func newColumns(life *timeline.Timeline) *report.Columns {
-	columns := &report.Columns{}
-	for _, lane := range life.Lanes {
-		columns.Add(lane.Node, slices.Values(listEvents(lane)), func(model.Position) model.Fate { return "" })
-	}
-	return columns
 }
 
 // An indexRow is an index with the line that it comes from.

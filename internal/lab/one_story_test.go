@@ -31,8 +31,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/screen"
-	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // Every output tells the same story: each is read back as its reader would see it, and compared with the JSON report. The logs are cut
@@ -76,7 +76,7 @@ type telling struct {
 	rec    *picture.Recorder
 	report *model.Report
 	group  *model.Group
-	write  *report.WritePath
+	write  *chart.Entry
 	scenes []model.Scene
 }
 
@@ -125,9 +125,9 @@ func (x *telling) compare() {
 	page := x.readPage()
 	x.comparePage(page)
 	x.compareScenes(markdown.String(), page)
-	if x.write != nil && x.write.Sequence != nil && x.write.IsStuck() {
+	if x.write != nil && x.write.Diagram != nil && x.write.IsStuck() {
 		a := x.report.Answer
-		x.compareDiagram("diagram", x.write.Sequence, answer.FindStall(a, x.group), a.FailurePoint)
+		x.compareDiagram("diagram", x.write.Diagram, answer.FindStall(a, x.group), a.FailurePoint)
 	}
 }
 
@@ -186,7 +186,7 @@ func (x *telling) compareMarkdown(text string) {
 
 	page, _, _ := strings.Cut(rest, "```mermaid")
 	x.compareText("Markdown", page)
-	if e := answer.FindStall(x.report.Answer, x.group); x.write.IsStuck() && x.write.Sequence != nil && e != nil && e.Index != nil {
+	if e := answer.FindStall(x.report.Answer, x.group); x.write.IsStuck() && x.write.Diagram != nil && e != nil && e.Index != nil {
 		x.wantEqual("Markdown: leader", submatch(`participant n0 as leader (\S+)`, text), *e.Leader)
 	}
 
@@ -241,19 +241,19 @@ func (x *telling) compareMCP() {
 }
 
 // compareDiagram checks the hypothesis and the leader of a diagram, and that it marks each follower at which the episode stops.
-func (x *telling) compareDiagram(output string, d *sequence.Diagram, e *model.Episode, point *string) {
+func (x *telling) compareDiagram(output string, d *chart.Diagram, e *model.Episode, point *string) {
 	if d == nil || e == nil || e.Index == nil {
 		return
 	}
 
 	w := d.Writes[len(d.Writes)-1]
 	x.wantEqual(output+": hypothesis", submatch(`^(H\d) no`, d.Finding), idOf(point))
-	x.wantEqual(output+": leader", w.Nodes[0], *e.Leader)
+	x.wantEqual(output+": leader", w.Leader(), *e.Leader)
 	x.wantEqual(output+": entry", w.Index, *e.Index)
 
 	for _, p := range e.Followers {
-		k := slices.Index(w.Nodes, p.Node)
-		isMarked := slices.ContainsFunc(w.Steps, func(s sequence.Step) bool { return s.State.IsFault() && max(s.From, s.To) == k })
+		isOwnFault := func(s model.SceneStep) bool { return s.State.IsFault() && (s.From == p.Node || s.To == p.Node) }
+		isMarked := slices.ContainsFunc(w.Steps, isOwnFault)
 		stopsOnLink := p.Status == "blocked" && len(p.Passed) < 4 && point != nil
 		if !p.Leader && (stopsOnLink && !isMarked || p.Status == "passed" && isMarked) {
 			x.Errorf("%s: node %s is %s at %s, and marked: %t", output, p.Node, p.Status, p.Gate, isMarked)

@@ -44,7 +44,7 @@ func TestScenes(t *testing.T) {
 			x.must(err)
 			line, err := x.logs.FindLine(position)
 			x.must(err)
-			x.must(x.logs.DescribeStates(x.report, line).Write(&b, o))
+			x.must(x.logs.DescribeLine(x.report, line, false).Write(&b, o))
 		case "index":
 			outcome, _, _ := strings.Cut(x.drawTimeline(model.Index(n), width), "\n\n")
 			return outcome

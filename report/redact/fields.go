@@ -20,6 +20,7 @@ const (
 	place          // file:line
 	arguments      // a command with the names of inputs
 	omitted        // the user's source code
+	unlearned      // a line that the report does not quote, so it may have a name that no pseudonym replaces
 )
 
 // rules are the fields of reports and pictures that hold anything but text.
@@ -159,9 +160,6 @@ var rules = map[string]rule{
 	"model.TestRun.Unsplit":         fixed,
 	"model.TestRun.Rerun":           omitted,
 
-	"report.WriteStop.LastSeen": place,
-	"report.Instant.Source":     file,
-
 	"screen.Screen.Further":        arguments,
 	"screen.Screen.Narrow":         fixed,
 	"screen.Screen.Rerun":          omitted,
@@ -182,22 +180,18 @@ var rules = map[string]rule{
 	"screen.Step.*":                advice,
 
 	"picture.Model.Verdict":    fixed,
-	"picture.Model.State":      fixed,
-	"picture.Row.Label":        fixed,
-	"picture.Row.Run":          advice,
 	"picture.Model.Command":    arguments,
 	"picture.View.Command":     arguments,
 	"picture.Model.Remedy":     command,
-	"picture.Model.Cause":      command,
 	"picture.HistoryRow.Name":  fixed,
 	"picture.Run.End":          fixed,
 	"picture.Role.Role":        fixed,
 	"picture.Episode.Impact":   fixed,
 	"picture.Episode.Point":    fixed,
 	"picture.Stuck.Gate":       fixed,
-	"picture.Follower.Gate":    fixed,
-	"picture.Follower.Status":  fixed,
-	"picture.Follower.Passed":  fixed,
+	"picture.Model.Sources":    file,
+	"picture.Line.Text":        unlearned,
+	"picture.Period.Place":     place,
 	"picture.Proof.Place":      place,
 	"picture.Trouble.Kind":     fixed,
 	"picture.Messages.Types":   fixed,
@@ -205,15 +199,6 @@ var rules = map[string]rule{
 	"picture.Messages.Fates":   fixed,
 	"picture.Entry.Fate":       fixed,
 	"picture.Step.Gate":        fixed,
-	"picture.Stage.Name":       fixed,
-	"picture.Remedy.Source":    fixed,
-	"picture.Remedy.*":         command,
-	"picture.RemedyStep.*":     command,
-	"picture.Finding.Name":     fixed,
-	"picture.Finding.Verdict":  fixed,
-	"picture.Harmless.Kind":    command,
-	"picture.Harmless.Why":     command,
-	"picture.Harmless.Place":   place,
 	"picture.GroupRow.Verdict": fixed,
 }
 
@@ -315,7 +300,7 @@ func Copy[T any](r *Redactor, v *T) *T {
 		switch is {
 		case fixed:
 			return s
-		case omitted:
+		case omitted, unlearned:
 			return ""
 		case file:
 			return r.Path(s)

@@ -66,4 +66,4 @@ func mayHaveText(t reflect.Type) bool {
 }
 
 // mayQuoteLogs is false for constants, for the names of files, and for source code, in which "token := next()" has no secret.
-func (r rule) mayQuoteLogs() bool { return r == text || r == command || r == advice }
+func (r rule) mayQuoteLogs() bool { return r == text || r == command || r == advice || r == unlearned }

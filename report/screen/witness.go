@@ -19,10 +19,7 @@ type Witness struct {
 	// IsAnswer is set unless the headline is a breach in the logs, which may be why the reads are wrong.
 	IsAnswer bool `json:"-"`
 
-	Rows   []WitnessRow  `json:"rows"` // of its table
-	Nodes  []string      `json:"nodes"`
-	Calls  []WitnessSpan `json:"calls"`
-	Faults []WitnessSpan `json:"faults"`
+	Rows []WitnessRow `json:"rows"` // of its table
 
 	// Context is Rows with the other operations between them, apart from some that are Omitted.
 	Context []WitnessRow `json:"-"`
@@ -44,18 +41,6 @@ type WitnessRow struct {
 	at float64
 }
 
-// A WitnessSpan is an operation or a fault on one node.
-type WitnessSpan struct {
-	Node  string   `json:"node"`
-	From  float64  `json:"from"`
-	To    *float64 `json:"to"` // nil if it has no end
-	Says  string   `json:"says"`
-	Label string   `json:"label,omitempty"` // of an operation of the witness
-
-	IsPut   bool `json:"put,omitempty"`
-	IsWrong bool `json:"wrong,omitempty"`
-}
-
 // hasWitness also tests the marks, since a journal may have been edited.
 func hasWitness(run *model.StressRun) bool {
 	return deref(run).Witness != nil && run.Witness.WrongRead().IsWitness
@@ -71,25 +56,27 @@ func WitnessOf(run *model.StressRun) *Witness {
 	if !hasWitness(run) {
 		return nil
 	}
-	w := &Witness{Title: "Witness: key " + run.Witness.Key + ", with each value as its $N", Nodes: run.Nodes, Faults: []WitnessSpan{}}
+	w := &Witness{Title: "Witness: key " + run.Witness.Key + ", with each value as its $N"}
 
 	var others []WitnessRow
 	for _, o := range run.Witness.Operations {
-		call := newSpan(run, o.Began, o.Ended, journal.DescribeOperation(o))
-		call.Node, call.IsPut, call.IsWrong = o.Node, o.IsPut, o.IsWrong
-		row := WitnessRow{Time: formatSpan(call), Node: o.Node, Says: call.Says, IsWitness: o.IsWitness, IsWrong: o.IsWrong, at: call.From}
+		row := WitnessRow{Node: o.Node, Says: journal.DescribeOperation(o), IsWitness: o.IsWitness, IsWrong: o.IsWrong}
+		row.at = secondsInto(run, o.Began)
+		row.Time = fmt.Sprintf("from %.3f s", row.at)
+		if o.Ended != "" {
+			row.Time = fmt.Sprintf("%.3f-%.3f s", row.at, secondsInto(run, o.Ended))
+		}
 
 		if o.IsWitness {
-			call.Label, w.Rows = labelOperation(o), append(w.Rows, row)
+			w.Rows = append(w.Rows, row)
 		} else if o.Ended != "" {
 			others = append(others, row)
 		}
-		w.Calls = append(w.Calls, call)
 	}
 
 	// An old value may have outlived many faults and operations. The tables have the last ones.
 	const mostChanges, mostOthers = 3, 12
-	changes, _ := w.selectBetween(w.addFaults(run), mostChanges)
+	changes, _ := w.selectBetween(listChanges(run), mostChanges)
 	others, w.Omitted = w.selectBetween(others, mostOthers)
 
 	w.Rows = sortRows(slices.Concat(w.Rows, changes))
@@ -97,18 +84,13 @@ func WitnessOf(run *model.StressRun) *Witness {
 	return w
 }
 
-// addFaults sets w.Faults, and returns a row for each beginning and each end.
-func (w *Witness) addFaults(run *model.StressRun) (changes []WitnessRow) {
+// listChanges returns a row for each beginning and each end of a fault.
+func listChanges(run *model.StressRun) (changes []WitnessRow) {
 	for _, f := range journal.ListFaults(run, run.Witness.Operations[0].Began, run.End) {
-		span := newSpan(run, f.From, f.Until, journal.DescribeState(f))
-		for _, span.Node = range f.Nodes {
-			w.Faults = append(w.Faults, span)
-		}
-
-		verb := phrase.Plural(len(f.Nodes), "is ", "are ")
-		changes = append(changes, newFaultRow(f, span.From, verb+span.Says))
-		if span.To != nil {
-			changes = append(changes, newFaultRow(f, *span.To, verb+"no longer "+span.Says))
+		verb, state := phrase.Plural(len(f.Nodes), "is ", "are "), journal.DescribeState(f)
+		changes = append(changes, newFaultRow(f, secondsInto(run, f.From), verb+state))
+		if f.Until != "" {
+			changes = append(changes, newFaultRow(f, secondsInto(run, f.Until), verb+"no longer "+state))
 		}
 	}
 	return sortRows(changes)
@@ -126,36 +108,10 @@ func sortRows(rows []WitnessRow) []WitnessRow {
 	return rows
 }
 
-// newSpan takes two times of a run, of which the second may be empty.
-func newSpan(run *model.StressRun, from, to, says string) WitnessSpan {
-	seconds := func(at string) float64 {
-		return phrase.ParseTime(&at).Sub(phrase.ParseTime(&run.Start)).Round(time.Millisecond).Seconds()
-	}
-
-	span := WitnessSpan{From: seconds(from), Says: says}
-	if to != "" {
-		span.To = new(seconds(to))
-	}
-	return span
-}
-
 func newFaultRow(f model.StressFault, at float64, says string) WitnessRow {
 	return WitnessRow{Time: fmt.Sprintf("%.3f s", at), Says: phrase.List(f.Nodes) + " " + says, IsFault: true, at: at}
 }
 
-func labelOperation(o model.StressOperation) string {
-	switch {
-	case o.IsPut:
-		return fmt.Sprint("put ", o.Value)
-	case o.Value == 0:
-		return "get: none"
-	}
-	return fmt.Sprint("get: ", o.Value)
-}
-
-func formatSpan(s WitnessSpan) string {
-	if s.To == nil {
-		return fmt.Sprintf("from %.3f s", s.From)
-	}
-	return fmt.Sprintf("%.3f-%.3f s", s.From, *s.To)
+func secondsInto(run *model.StressRun, at string) float64 {
+	return phrase.ParseTime(&at).Sub(phrase.ParseTime(&run.Start)).Round(time.Millisecond).Seconds()
 }

@@ -126,3 +126,6 @@ func IsAboutStorage(text string) bool { return load().storage.find(text) >= 0 }
 
 // IsAboutNetwork reports whether text names a connection, or a message between nodes.
 func IsAboutNetwork(text string) bool { return load().network.find(text) >= 0 }
+
+// ShowsNoConnection reports whether an error on a link shows that the peer cannot be reached. A timeout or a full disk does not.
+func (c *Class) ShowsNoConnection() bool { return c.Family == "net" && c.Proves }

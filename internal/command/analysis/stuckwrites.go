@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/redact"
 )
 
@@ -19,7 +20,7 @@ type StuckWrites struct {
 
 // drawings are those of one answer. The fields are exported for the redactor.
 type drawings struct {
-	Write  *report.WritePath
+	Write  *chart.Entry
 	Scenes []model.Scene
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/chart"
 	"github.com/raftdiag/raftdiag/report/redact"
 	"github.com/raftdiag/raftdiag/report/screen"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -89,16 +90,14 @@ func (s *Server) followLine(r *reading, place string) (string, error) {
 	}
 
 	text := ""
-	if line.Exchange != nil {
-		text, err = s.followExchange(r, line)
-	} else if line.Index != 0 {
+	if line.Index != 0 {
 		text, err = s.followEntry(r, []*timeline.Timeline{line.Life}, timeline.Filter{Index: line.Index})
 		text += "\n"
 	}
 	if err != nil {
 		return "", err
 	}
-	return s.appendScene(text, r.DescribeStates(r.report, line))
+	return s.appendScene(text, r.DescribeLine(r.report, line, s.options.ShowPayloads))
 }
 
 // appendScene returns the reply that has a scene after some text.
@@ -106,6 +105,9 @@ func (s *Server) appendScene(text string, view *report.SceneView) (string, error
 	if redactor := s.options.Redactor; redactor != nil {
 		for _, step := range view.Scene.Steps {
 			redactor.Learn(step.Text)
+			for _, q := range step.Lines {
+				redactor.Learn(q.Text)
+			}
 		}
 		view = redact.Copy(redactor, view)
 	}
@@ -116,28 +118,13 @@ func (s *Server) appendScene(text string, view *report.SceneView) (string, error
 	return fitRows(strings.Split(strings.TrimSuffix(text+b.String(), "\n"), "\n"), linesBudget, "select one exchange with line"), err
 }
 
-func (s *Server) followExchange(r *reading, line *diagnose.Line) (string, error) {
-	var b strings.Builder
-	x := r.DescribeExchange(r.report, line, s.options.ShowPayloads)
-	if redactor := s.options.Redactor; redactor != nil {
-		for _, m := range x.Messages {
-			for _, l := range m.Lines {
-				redactor.Learn(l.Quote.Text)
-			}
-		}
-		x = redact.Copy(redactor, x)
-	}
-	err := report.Exchange(&b, x, report.Options{Width: replyWidth, ShowCredentials: s.options.ShowPayloads})
-	return b.String(), err
-}
-
 // followEntry returns the write at f.Index in the first of the lives that has it, or without an index the write of the diagnosis.
 func (s *Server) followEntry(r *reading, lives []*timeline.Timeline, f timeline.Filter) (string, error) {
 	parts, _ := r.Timeline(r.report, lives, f, diagnose.Options{Formats: r.formats})
 
-	var path *report.WritePath
+	var path *chart.Entry
 	for _, part := range slices.Backward(parts) {
-		if part.Write != nil && (path == nil || part.Write.Outcome != report.WriteAbsent) {
+		if part.Write != nil && (path == nil || part.Write.Outcome != chart.Absent) {
 			path = part.Write
 		}
 	}
@@ -154,6 +141,6 @@ func (s *Server) followEntry(r *reading, lives []*timeline.Timeline, f timeline.
 	}
 
 	var b strings.Builder
-	err := report.Write(&b, path, report.Options{Width: replyWidth, ShowCredentials: s.options.ShowPayloads, Names: &names})
+	err := report.Write(&b, path, report.Options{Width: replyWidth, ASCII: true, ShowCredentials: s.options.ShowPayloads, Names: &names})
 	return fitRows(strings.Split(strings.TrimSuffix(b.String(), "\n"), "\n"), linesBudget, "select one exchange with line"), err
 }

@@ -14,8 +14,8 @@ func TestTimeline(t *testing.T) {
 	c.want("timeline", arguments{"slowest": true}, `^The slowest of \d+ timed writes?:`, `Entry \d+ took .* ms`)
 
 	text := c.want("timeline", arguments{"index": 4}, `^Entry 4 .*is committed`, `network to \d and back`)
-	place := regexp.MustCompile(`responded \S*(node\d\.log\S*:\d+)`).FindStringSubmatch(text)[1]
-	c.want("timeline", arguments{"line": place}, `Its response: delivered`, regexp.QuoteMeta(place)+` +← this line`)
+	place := regexp.MustCompile(`MsgAppResp .*?(node\d\.log\S*:\d+)`).FindStringSubmatch(text)[1]
+	c.want("timeline", arguments{"line": place}, `Its response: delivered`, `this line\n.*`+regexp.QuoteMeta(place))
 	c.want("timeline", arguments{"line": place}, `ROLE +TERM +COMMIT +APPLIED`, `\d +leader +\d`)
 	c.want("timeline", arguments{"term": 2}, `led term 2`, `CANDIDATE +LAST ENTRY`, `granted=true`)
 
@@ -27,8 +27,8 @@ func TestTimeline(t *testing.T) {
 func TestTimelineIsRedacted(t *testing.T) {
 	c := connect(t, Options{Folders: []string{fixtures + "answers-lost"}, Redactor: redact.New("key")})
 	text := c.want("timeline", arguments{"index": 4}, `!answers-lost`, `!orders-0`)
-	place := regexp.MustCompile(`responded (\S+:\d+)`).FindStringSubmatch(text)[1]
-	c.want("timeline", arguments{"line": place}, `← this line`, `!answers-lost`, `!orders-0`)
+	place := regexp.MustCompile(`MsgAppResp .*? (\S+:\d+)`).FindStringSubmatch(text)[1]
+	c.want("timeline", arguments{"line": place}, `this line`, `!answers-lost`, `!orders-0`)
 	c.want("timeline", arguments{"term": 2}, `granted=true`, `!answers-lost`, `!orders-0`)
 }
 

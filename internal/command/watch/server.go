@@ -187,7 +187,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveFile(w, "live.css", "text/css; charset=utf-8")
 	case "/version":
 		h.Set("Content-Type", "text/plain; charset=utf-8")
-		fmt.Fprint(w, s.reportStatus())
+		fmt.Fprint(w, s.reportStatus(time.Now()))
 	case "/report":
 		s.serveReport(w)
 	case "/metrics":
@@ -207,8 +207,9 @@ func (s *Server) serveFile(w http.ResponseWriter, name, kind string) {
 	_, _ = w.Write(data) // fails only if the client has disconnected
 }
 
-// reportStatus returns the version of the report (empty without one) and a status line.
-func (s *Server) reportStatus() string {
+// reportStatus returns the version of the report (empty without one) and a status line. If the report is not the present state, two more
+// lines have the label and the sentence that take its place.
+func (s *Server) reportStatus(now time.Time) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -223,8 +224,14 @@ func (s *Server) reportStatus() string {
 	if end := newestLineTime(s.update.Report); !end.IsZero() {
 		text += ", logs up to " + phrase.Moment(end)
 	}
-	if quiet := time.Since(s.update.Newest); !s.update.Final && !s.update.Newest.IsZero() && quiet > 5*time.Second {
+	if quiet := now.Sub(s.update.Newest); !s.update.Final && !s.update.Newest.IsZero() && quiet > 5*time.Second {
 		text += ", no new line for " + phrase.Duration(quiet)
+	}
+
+	if s.update.Final {
+		text += "\nENDED\nThe input has ended, so this report does not show the present state."
+	} else if label, sentence := s.update.warning(now); label != "" {
+		text += "\n" + string(label) + "\n" + sentence
 	}
 	return fmt.Sprintf("%d-%d\n%s", s.begun.UnixNano(), s.version, text)
 }

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
@@ -112,6 +113,30 @@ func TestAddresses(t *testing.T) {
 		}
 		if !s.local || !strings.HasPrefix(s.URL(), "http://127.0.0.1:") {
 			t.Errorf("%q: %s", a, s.URL())
+		}
+	}
+}
+
+// The page is told when its report is not the present state, as the terminal is.
+func TestStatusWarnsOfOldReport(t *testing.T) {
+	now, healthy := time.Now(), model.Healthy
+	steady := &model.Report{Verdict: &healthy, Answer: &model.Answer{State: model.Fine},
+		Inputs: []model.Input{{Events: 1, First: new("2025-01-01T00:00:00Z"), Last: new("2025-01-01T00:00:10Z")}},
+		Groups: []model.Group{{Ledgers: model.Ledgers{Pairs: []model.PairRow{{Sent: 1000}}}}}}
+
+	for want, u := range map[string]Update{
+		"":        {Newest: now},
+		"UNKNOWN": {Newest: now.Add(-30 * time.Second)},
+		"SILENT":  {Newest: now.Add(-time.Hour), Silent: &incident{What: "All logs have stopped."}},
+		"ENDED":   {Newest: now, Final: true},
+	} {
+		u.diagnosis = &diagnosis{Report: steady, Picture: &picture.Model{}}
+		s := &Server{}
+		s.Show(u)
+
+		status := s.reportStatus(now)
+		if lines := append(strings.Split(status, "\n"), ""); lines[2] != want {
+			t.Errorf("want the label %q in %q", want, status)
 		}
 	}
 }

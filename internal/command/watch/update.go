@@ -6,8 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // An Update is passed to the callback of [Run] after a diagnosis, or when changes are due.
@@ -78,4 +80,20 @@ func (u Update) Notes() []string {
 		}
 	}
 	return out
+}
+
+// warning returns the label and the sentence that take the place of an answer which rests on logs that have stopped. The label is empty
+// while the answer holds.
+func (u Update) warning(now time.Time) (screen.Label, string) {
+	if u.Silent != nil {
+		return labelSilent, u.Silent.What
+	}
+
+	quiet := now.Sub(u.Newest)
+	if u.diagnosis.hasVerdict() && !u.Newest.IsZero() {
+		if a, _ := answer.OfReport(u.Report); a != nil && screen.IsOutdated(u.Report, a, quiet) {
+			return screen.Unknown, screen.SayOutdated(quiet)
+		}
+	}
+	return "", ""
 }

@@ -140,10 +140,12 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 
 	a, g := answer.OfReport(r)
 	v.writeStatus(u, end, now)
-	if u.Silent != nil { // the answer is based on logs that have stopped
-		for i, part := range v.wrap(u.Silent.What, 2) {
-			v.addLine(v.styled(warn, "%-*s", fieldIndent, []screen.Label{labelSilent, ""}[i]), v.styled(strong, "%s", part))
+	if label, text := u.warning(now); label != "" {
+		for i, part := range v.wrap(text, 2) {
+			v.addLine(v.styled(warn, "%-*s", fieldIndent, []screen.Label{label, ""}[i]), v.styled(strong, "%s", part))
 		}
+	}
+	if u.Silent != nil {
 		v.addLine(v.styled(faint, "Last known state:"))
 	}
 
@@ -180,11 +182,6 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 func (v *view) writeAnswer(u Update, a *model.Answer, g *model.Group, now time.Time) {
 	r, quiet := u.Report, now.Sub(u.Newest)
 	if !u.Newest.IsZero() && screen.IsOutdated(r, a, quiet) {
-		if u.Silent == nil {
-			for i, part := range v.wrap(screen.SayOutdated(quiet), 2) {
-				v.addLine(v.styled(warn, "%-*s", fieldIndent, []screen.Label{screen.Unknown, ""}[i]), v.styled(strong, "%s", part))
-			}
-		}
 		v.writeGroups(r, g, newestLineTime(r))
 		return
 	}

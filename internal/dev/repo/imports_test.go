@@ -74,7 +74,7 @@ var stacks = map[string]stack{
 		{"hypotheses/remedies", "report/screen", "hypotheses/answer/latency", "hypotheses/answer/inpod"},
 		{"hypotheses", "internal/command/collect"},
 		// Output.
-		{"report/sequence", "report/scene"},
+		{"report/chart"},
 		{"report"},
 		{"picture", "internal/command/lookup"},
 		// The whole pipeline, and its users.
@@ -129,8 +129,7 @@ var forbidden = map[string][]string{
 	"hypotheses/remedies": {"parser", "timeline"},
 	"report":              {"parser", "timeline", "hypotheses", "hypotheses/remedies"},
 	"report/screen":       {"parser", "timeline", "internal/trace/calltrace", "internal/lab"},
-	"report/scene":        {"hypotheses", "internal/trace/calltrace", "internal/lab"},
-	"report/sequence":     {"hypotheses", "internal/trace/calltrace", "internal/lab"},
+	"report/chart":        {"hypotheses", "internal/trace/calltrace", "internal/lab"},
 	"picture":             {"parser", "timeline", "hypotheses/remedies"},
 
 	"hypotheses/internal/servers": {"hypotheses/internal/where", "hypotheses/internal/why", "hypotheses/internal/audit"},
@@ -321,7 +320,7 @@ func TestImportsRejectsViolations(t *testing.T) {
 		{judges + "accounts/logs", judges + "decision/verify"},
 
 		// Both orders allow these.
-		{"report/scene", "internal/trace/calltrace"},
+		{"report/chart", "internal/trace/calltrace"},
 		{"internal/input/gotest", "cluster"},
 		{"diagnose", "internal/command/pipestatus"},
 		{judges + "where", "report/redact"},

@@ -77,6 +77,8 @@ var enums = map[string][]any{
 	"StepLatency.step":   enumOf(model.LatencySteps()...),
 	"SlowStep.step":      enumOf(model.LatencySteps()...),
 
+	"SceneStep.state": enumOf(model.StepDone, model.StepNotLogged, model.StepExpected, model.StepOmitted, model.StepBlocked, model.StepLost,
+		model.StepUnavailable, model.StepRejected, model.StepLate),
 	"AccountSpan.account": enumOf(model.WritesAccount, model.LeadershipAccount, model.MembersAccount),
 	"AccountSpan.state":   faultStates,
 	"WriteAccount.stage":  enumOf(model.ToResult, model.ToCommit, model.EntriesOnly),

@@ -34,8 +34,10 @@ type Journal struct {
 	firstPuts    map[string]time.Time // when each key of --linearizable was first written
 	linesAtStart map[string]int64     // see [Journal.FindLastStart]
 
+	log          callLog
+	failedWrites []int // the $N of those that failed the step
+
 	// These are for a run without an outcome.
-	log        callLog
 	failure    *Record // that the runner has found
 	hasEscaped bool
 }
@@ -159,7 +161,7 @@ func (j *Journal) setOutcome(r Record, line int64) {
 	run := &j.Run
 	run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, max(run.ReadBack, r.ReadBack)
 	run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
-	run.Failing = r.Nodes
+	run.Failing, j.failedWrites = r.Nodes, r.Writes
 	if r.Outcome == model.StressLost {
 		run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
 	}
@@ -177,7 +179,6 @@ func (j *Journal) isReachable(nodes []string) bool {
 
 func (j *Journal) finish() {
 	j.judgeUnfinished()
-	j.log = callLog{}
 
 	run := &j.Run
 	for _, node := range run.Nodes {

@@ -1,9 +1,9 @@
 // Pointer and keyboard interaction with the diagram.
 import { messageAt } from "./arrows";
-import type { LatencyPoint } from "./model";
+import type { LatencyPoint, Line } from "./model";
 import { paint } from "./paint";
 import type { Scene, Spot } from "./scene";
-import { clamp } from "./text";
+import { clamp, element } from "./text";
 import { total } from "./times";
 import { focus, nearestContent } from "./zoom";
 
@@ -15,12 +15,14 @@ const FATES: Record<string, string> = {
 /** The time, in microseconds, that is shown before and after a moment of a long log. */
 export const LEAST_ROOM = 3e7;
 
-/** The same for the witness of a stress run. */
-const WITNESS_ROOM = 3e6;
+/** The same for the operations that a stress run has failed on. */
+const CALL_ROOM = 3e6;
 
 export class Diagram {
   private frame = 0;
-  private pinned = false;
+  hasMoved = false;     // the reader has chosen the time range
+  incident = "";        // the name of the one that the reader has selected
+  opened: string[] = []; // the places of the lines below the diagram
   private period?: [number, number]; // of the incident that the reader has selected
   private readonly tip = document.getElementById("tip")!;
   private readonly cursor = document.getElementById("cursor")!;
@@ -37,7 +39,7 @@ export class Diagram {
     on("trouble", () => this.trouble());
     document.getElementById("trouble")!.hidden = !scene.model.episodes.length;
     scene.interest = scene.model.episodes.find(e => e.main)?.from ?? null;
-    this.view(...(fromAddress(scene) ?? this.opening()));
+    scene.look(...this.opening());
   }
 
   draw() { if (!this.frame) this.frame = requestAnimationFrame(() => { this.frame = 0; paint(this.scene); }); }
@@ -50,7 +52,9 @@ export class Diagram {
 
   view(from: number, to: number) {
     this.scene.look(from, to);
-    this.release();
+    this.hasMoved = true;
+    this.scene.current = null;
+    this.tip.hidden = true;
     this.draw();
   }
 
@@ -85,13 +89,16 @@ export class Diagram {
   }
 
   private pan(by: number) { const s = this.scene, d = (s.to - s.from) * by; this.view(s.from + d, s.to + d); }
-  private release() { this.pinned = false; this.tip.hidden = true; this.tip.className = ""; }
 
   /** Opens a short incident in a long log with a margin around it. */
   private opening(): [number, number] {
     const s = this.scene, e = s.model.episodes.find(x => x.main && (x.impact !== "none" || s.model.history.length));
-    const calls = s.model.calls?.flatMap(c => [c.from, c.to]);
-    if (calls) return [Math.min(...calls) - WITNESS_ROOM, Math.max(...calls) + WITNESS_ROOM];
+    const calls = s.model.calls?.filter(c => c.marked).flatMap(c => [c.from, c.to]);
+    if (calls?.length) {
+      const times = calls.concat(s.model.proof.flatMap(p => p.at ?? [])), from = Math.min(...times), to = Math.max(...times);
+      const room = Math.max((to - from) * .1, CALL_ROOM);
+      return [from - room, to + room];
+    }
     if (!e) return s.whole;
     const times = s.model.proof.flatMap(p => p.at ?? []).concat(e.from, e.to), from = Math.min(...times), to = Math.max(...times);
     const room = Math.max((to - from) * .6, Math.min(s.model.end * .02, LEAST_ROOM));
@@ -116,21 +123,58 @@ export class Diagram {
   pick(k: number, go: boolean) {
     const s = this.scene, proof = s.model.proof;
     if (!proof.length) return;
-    s.picked = clamp(k, 0, proof.length - 1);
-    const p = proof[s.picked];
+    const p = proof[clamp(k, 0, proof.length - 1)];
+    if (go && p.at !== null) this.goTo(p.node, p.at);
+    this.open(`${proof.indexOf(p) + 1} of ${proof.length}: ${p.says}`, [p.place]);
+  }
+
+  private goTo(node: number, time: number) {
+    const s = this.scene, span = s.messages.count ? Math.max(s.usual * 8, 4e4) : Math.min(s.model.end / 6, 4 * LEAST_ROOM);
+    s.interest = s.at(node, time);
+    this.showMoment(s.interest, Math.max(span, s.leastSpan));
+  }
+
+  /** Opens a line, and moves the view to it. */
+  goToLine(place: string, { n, t }: Line) {
+    const s = this.scene;
+    if (t !== null) this.goTo(n, t);
+    if (t !== null && s.lanes[n]) s.current = { x: s.x(s.at(n, t)) - 1, y: s.lanes[n].y, width: 2, height: s.lanes[n].height, text: "" };
+    this.open("", [place]);
+  }
+
+  /** Shows some lines below the diagram, and selects the evidence among them. Without a title or a line, it closes them. */
+  open(title: string, places: string[]) {
+    const s = this.scene, panel = document.getElementById("line")!;
+    this.opened = places;
+    panel.replaceChildren(...title ? [element("h3", title)] : [], ...places.flatMap(place => s.lines.render(place)));
+    if (title && !places.length) panel.append(element("p", "The page has no line with the time of this mark."));
+
+    s.picked = s.model.proof.findIndex(p => p.place === places[0]);
     [...document.getElementById("proof")!.children].forEach((li, i) => li.classList.toggle("on", i === s.picked));
-    document.getElementById("live")!.textContent = `${s.picked + 1} of ${proof.length}: ${p.says}, ${p.place}`;
-    if (!go || p.at === null) return this.draw();
-    const span = s.messages.count ? Math.max(s.usual * 8, 4e4) : Math.min(s.model.end / 6, 4 * LEAST_ROOM), at = s.at(p.node, p.at);
-    s.interest = at;
-    this.showMoment(at, Math.max(span, s.leastSpan));
+    this.draw();
+  }
+
+  private openMark(mark: Spot | undefined) {
+    this.scene.current = mark ?? null;
+    this.open(mark ? [mark.text, mark.more].filter(Boolean).join("  ·  ") : "", mark?.lines?.() ?? []);
+  }
+
+  /** Opens the next mark in view, from left to right, or the previous one. */
+  private step(by: 1 | -1) {
+    const s = this.scene;
+    paint(s);
+    const arrows = s.arrows.map(a => this.message(a.message));
+    const marks = [...s.spots.filter(spot => spot.lines), ...arrows].sort((a, b) => a.x - b.x || a.y - b.y || a.text.localeCompare(b.text));
+    const isCurrent = (mark: Spot) => mark.x === s.current?.x && mark.text === s.current.text && mark.more === s.current.more;
+    const at = by > 0 ? marks.findLastIndex(isCurrent) : marks.findIndex(isCurrent);
+    this.openMark(marks.at(at < 0 ? Math.min(by, 0) : (at + by) % marks.length));
   }
 
   private key(e: KeyboardEvent) {
     const s = this.scene, keys: Record<string, () => void> = {
       ArrowLeft: () => this.pan(-.2), ArrowRight: () => this.pan(.2), "+": () => this.zoom(.6), "=": () => this.zoom(.6), "-": () => this.zoom(1.6),
       0: () => this.view(...s.whole), t: () => this.trouble(), n: () => this.pick(s.picked + 1, true), p: () => this.pick(s.picked - 1, true),
-      Escape: () => { this.release(); s.only = -1; this.draw(); },
+      j: () => this.step(1), k: () => this.step(-1), Escape: () => this.openMark(undefined),
     };
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey) return;
     e.preventDefault();
@@ -142,16 +186,19 @@ export class Diagram {
     const s = this.scene, spot = s.spotAt(x, y);
     if (spot || !s.messages.count || x < s.gutter) return spot;
     const i = messageAt(s, x, y);
-    return i < 0 ? undefined : { x, y, width: 0, height: 0, ...this.message(i) };
+    return i < 0 ? undefined : this.message(i);
   }
 
-  private message(i: number): { text: string; more: string } {
+  /** The mark of a message that has an arrow. */
+  private message(i: number): Spot {
     const s = this.scene, m = s.messages, c = s.model.messages, r = m.row[i], type = c.names[c.type[r]], fate = c.fates[c.fate[r]], n = c.entries[r];
     const what = n > 1 ? ` with ${n} entries from ${c.index[r] + 1}` : n ? ` with entry ${c.index[r] + 1}` : c.type[r] === 1 && c.index[r] > 0 ? ` up to entry ${c.index[r]}` : "";
     const became = fate === "delivered" ? isNaN(m.received[i]) ? "arrived" : "arrived after " + s.names.span(Math.abs(m.received[i] - m.sent[i])) : FATES[fate] ?? "delivery unknown";
+    const { x1, y1, x2, y2 } = s.arrows.find(a => a.message === i)!;
     return {
+      x: Math.min(x1, x2), y: Math.min(y1, y2), width: Math.abs(x2 - x1), height: Math.abs(y2 - y1), lines: () => s.lines.listOfMessage(r),
       text: `${type[0].toUpperCase()}${type.slice(1)} from ${s.names.node(c.from[r])} to ${s.names.node(c.to[r])}${what}: ${became}`,
-      more: [s.names.stamp(m.sent[i], 6), "term " + c.term[r], c.sent_line[r] ? "sent at line " + c.sent_line[r] : "", c.read_line[r] ? "received at line " + c.read_line[r] : "", c.whys[c.why[r]]].filter(Boolean).join("  ·  "),
+      more: [s.names.stamp(m.sent[i], 6), "term " + c.term[r], c.whys[c.why[r]]].filter(Boolean).join("  ·  "),
     };
   }
 
@@ -181,7 +228,6 @@ export class Diagram {
     canvas.addEventListener("pointermove", e => {
       const [x, y] = at(e), was = fingers.get(e.pointerId);
       if (!was) {
-        if (this.pinned) return;
         s.tell(this.tip, this.under(x, y), x, y);
         this.point(x);
         this.moved(x > s.gutter ? clamp(s.time(x), 0, s.model.end) : null);
@@ -197,7 +243,7 @@ export class Diagram {
     const lift = (e: PointerEvent) => fingers.delete(e.pointerId);
     canvas.addEventListener("pointerup", e => { lift(e); if (travelled <= 3) this.click(...at(e)); });
     canvas.addEventListener("pointercancel", lift);
-    canvas.addEventListener("pointerleave", () => { if (!this.pinned) this.tip.hidden = true; this.point(null); this.moved(null); });
+    canvas.addEventListener("pointerleave", () => { this.tip.hidden = true; this.point(null); this.moved(null); });
     canvas.addEventListener("dblclick", e => this.zoom(.35, s.time(at(e)[0])));
     canvas.addEventListener("wheel", e => { // without a modifier, the wheel scrolls the page
       if (e.ctrlKey || e.metaKey) { e.preventDefault(); this.zoom(Math.exp(clamp(e.deltaY, -60, 60) * .008), s.time(at(e)[0])); }
@@ -207,11 +253,8 @@ export class Diagram {
 
   private click(x: number, y: number) {
     const s = this.scene, spot = this.under(x, y);
-    if (spot?.node !== undefined) { s.only = s.only === spot.node ? -1 : spot.node; return this.draw(); }
-    this.pinned = !!spot;
     s.tell(this.tip, spot, x, y);
-    this.tip.className = spot ? "pinned" : "";
-    if (spot?.proof !== undefined) this.pick(spot.proof, false);
+    this.openMark(spot?.lines ? spot : undefined);
     const i = spot ? messageAt(s, x, y) : -1, c = s.model.messages, r = i < 0 ? -1 : s.messages.row[i];
     if (r >= 0 && c.type[r] === 0 && c.entries[r]) this.follow(c.index[r] + 1);
   }
@@ -223,17 +266,3 @@ export class Diagram {
     this.draw();
   }
 }
-
-/** The time range in the URL's fragment, as in #12:00:00.5/12:00:03, in UTC. A date and a T may precede each time. */
-export function fromAddress(s: Scene): [number, number] | null {
-  const parts = decodeURIComponent(location.hash.slice(1)).split("/");
-  const moment = (text: string) => {
-    const at = Date.parse(text.includes("T") ? text + "Z" : `${s.names.date(0)}T${text}Z`) * 1000 - s.model.start;
-    return at < -1e6 ? at + 864e8 : at;
-  };
-  const [from, to] = parts.map(moment);
-  return parts.length === 2 && to > from ? [from, to] : null;
-}
-
-/** The URL that opens a view. */
-export const address = (s: Scene) => "#" + [s.from, s.to].map(at => s.names.utc(at, 6).replace(" ", "T")).join("/");

@@ -1,4 +1,5 @@
 // The strip of incidents. Selecting one makes the whole page describe it.
+import { nameIncident } from "./address";
 import type { Diagram } from "./diagram";
 import type { Model, View } from "./model";
 import { table as tabulate } from "./panels";
@@ -12,8 +13,11 @@ function adopt(model: Model, { screen, proof, culprits, stuck, command, scenes, 
   model.episodes.forEach((e, i) => { e.main = i === episode; });
 }
 
-/** Draws the strip, if there are several incidents. diagram is null if the logs print no time. redraw renders the changed model. */
-export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () => void) {
+/**
+ * Draws the strip, if there are several incidents, and selects the one with the name of an address. diagram is null if the logs print no
+ * time. redraw renders the changed model.
+ */
+export function drawIncidents(model: Model, diagram: Diagram | null, chosen: string | null, redraw: () => void) {
   const list = model.incidents ?? [], table = model.screen?.incidents;
   if (!list.length || !table) return;
 
@@ -34,6 +38,7 @@ export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () 
     const incident = list[k];
     adopt(model, incident?.view ?? own);
     model.sequence = incident ? incident.sequence : ownSequence;
+    if (diagram) diagram.incident = k === main ? "" : nameIncident(diagram.scene, incident.from);
     mark(k);
     redraw();
     if (!incident) return diagram?.view(...diagram.scene.whole);
@@ -43,7 +48,7 @@ export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () 
     diagram?.follow(isReplaced(index) ? 0 : index); // the index alone would not tell the two entries apart
     diagram?.showPeriod(incident.from, incident.to);
   };
-  back.onclick = () => select(main);
+  back.onclick = () => { select(main); (cards.children[Math.max(main, 0)] as HTMLElement).focus(); };
 
   list.forEach((incident, k) => {
     const [start, length, state, hypothesis] = table.rows[k].cells, share = (us: number) => 100 * us / Math.max(model.end, 1);
@@ -55,6 +60,7 @@ export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () 
 
     const card = element("button", undefined, state);
     card.append(element("b", `${k + 1}. ${state}${hypothesis === "-" ? "" : " " + hypothesis}`), element("small", `${start}, ${length}`));
+    card.dataset.key = start;
     bar.onclick = card.onclick = () => select(k);
     track.append(bar);
     cards.append(card);
@@ -67,4 +73,7 @@ export function drawIncidents(model: Model, diagram: Diagram | null, redraw: () 
   $("incidents").querySelector(".scroll")!.append(rows);
   $("incidents").hidden = false;
   mark(main);
+
+  const linked = list.findIndex(incident => diagram && nameIncident(diagram.scene, incident.from) === chosen);
+  if (linked >= 0) select(linked);
 }

@@ -1,6 +1,7 @@
 // The plot of write latency over time: a bar for the median write of each period, stacked by step. Selecting one draws that write.
+import { drawSequence } from "./chart";
+import type { Lines } from "./lines";
 import type { LatencyPoint, Model } from "./model";
-import { drawSequence } from "./sequence";
 import { type Names, duration, element } from "./text";
 import { swatch, total } from "./times";
 
@@ -19,7 +20,7 @@ function chooseTop(bars: LatencyPoint[], resolution: number): number {
 }
 
 /** Draws the plot. chosen is called with the point that the reader selects. */
-export function drawLatency(model: Model, names: Names, chosen: (point: LatencyPoint) => void) {
+export function drawLatency(model: Model, names: Names, lines: Lines, chosen: (point: LatencyPoint) => void) {
   const points = model.latency?.points ?? [], bars = points.filter(point => !point.outlier);
   if (!bars.length || model.end <= 0) return;
 
@@ -35,7 +36,7 @@ export function drawLatency(model: Model, names: Names, chosen: (point: LatencyP
 
     const stack = button.appendChild(element("span"));
     for (const part of point.outlier ? [] : times.parts) stack.appendChild(swatch(part)).style.flexGrow = String(part.took_ns);
-    button.onclick = () => select(model, button, point, chosen);
+    button.onclick = () => select(model, lines, button, point, chosen);
     $("bars").append(button);
   }
 
@@ -54,13 +55,13 @@ export function drawLatency(model: Model, names: Names, chosen: (point: LatencyP
 }
 
 /** Draws the write of a point. Selecting it again brings back the write of the answer. */
-function select(model: Model, button: HTMLElement, point: LatencyPoint, chosen: (point: LatencyPoint) => void) {
+function select(model: Model, lines: Lines, button: HTMLElement, point: LatencyPoint, chosen: (point: LatencyPoint) => void) {
   const wasSelected = button.ariaCurrent === "true";
   clearSelection();
-  if (wasSelected) return drawSequence(model.sequence);
+  if (wasSelected) return drawSequence(model.sequence, lines);
 
   button.ariaCurrent = "true";
-  drawSequence(point.sequence, "The selected write");
+  drawSequence(point.sequence, lines, "The selected write");
   chosen(point);
   $("sequence").scrollIntoView({ block: "nearest" });
 }

@@ -1,21 +1,26 @@
-import { drawDeviation } from "./deviation";
+import { applyAddress, readAddress, writeAddress } from "./address";
+import { drawFindings, drawSequence } from "./chart";
 import { Diagram } from "./diagram";
 import { guard } from "./guard";
 import { drawHistory } from "./history";
 import { drawIncidents } from "./incidents";
 import { clearSelection, drawLatency } from "./latency";
+import { Lines } from "./lines";
 import { type Model, load } from "./model";
 import { filters, sections } from "./panels";
 import { drawReach } from "./reach";
 import { evidence, report } from "./report";
 import { Scene } from "./scene";
-import { drawSequence } from "./sequence";
+import { connectSearch, search } from "./search";
 import { Names, duration } from "./text";
 import { drawWitness } from "./witness";
 
 declare global {
   /** For tests: what is drawn. */
   var picture: Scene | undefined;
+
+  /** For the live page: the fragment that restores the reader's view in the next report. */
+  var describeView: (() => string) | undefined;
 }
 
 type Reach = ReturnType<typeof drawReach>;
@@ -27,25 +32,27 @@ function setTheme(isDark: boolean) {
   $("theme").textContent = isDark ? "Light" : "Dark";
 }
 
-function drawTimeline(model: Model, names: Names, moved: NonNullable<Reach>): Diagram {
-  const canvas = $("canvas") as HTMLCanvasElement, scene = new Scene(model, names, canvas);
+function drawTimeline(model: Model, names: Names, lines: Lines, moved: NonNullable<Reach>): Diagram {
+  const canvas = $("canvas") as HTMLCanvasElement, scene = new Scene(model, names, lines, canvas);
   scene.readColours();
   const diagram: Diagram = new Diagram(scene, moved, () => filters(diagram));
   diagram.resize();
   filters(diagram);
+  connectSearch(diagram);
   canvas.ariaLabel = `${model.headline} ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys pan, plus and minus zoom, ` +
-    "n and p step through the evidence. The timeline is also available as a table below.";
+    "j and k open each mark in view, n and p step through the evidence. The timeline is also available as a table below.";
   return diagram;
 }
 
 async function start() {
-  const model = await load(), names = new Names(model), dark = matchMedia("(prefers-color-scheme: dark)");
+  const model = await load(), names = new Names(model), lines = new Lines(model);
+  const dark = matchMedia("(prefers-color-scheme: dark)");
   let night = dark.matches, reach: Reach | undefined;
   setTheme(night);
 
   const hasTimes = model.nodes.length > 0 && model.end > 0;
   $("diagram").hidden = !hasTimes;
-  const diagram = hasTimes ? guard("diagram", "timeline", () => drawTimeline(model, names, at => reach?.(at))) ?? null : null;
+  const diagram = hasTimes ? guard("diagram", "timeline", () => drawTimeline(model, names, lines, at => reach?.(at))) ?? null : null;
 
   const size = () => {
     // Links and roles at the end of the logs would contradict a table of nodes at the moment of a deviation.
@@ -58,19 +65,28 @@ async function start() {
     guard("status", "answer", () => report(model, names));
     guard("witness", "witness", () => drawWitness(model.screen?.witness));
     guard("evidence", "evidence", () => evidence(model, names, diagram));
-    guard("deviation", "diagram of the finding", () => drawDeviation(model));
-    guard("sequence", "diagram of the write", () => drawSequence(model.sequence));
+    guard("deviation", "diagram of the finding", () => drawFindings(model, lines));
+    guard("sequence", "diagram of the write", () => drawSequence(model.sequence, lines));
     clearSelection();
   };
 
   drawAnswer();
   if (hasTimes) guard("history", "history", () => drawHistory(model, names, diagram));
-  guard("incidents", "list of incidents", () => drawIncidents(model, diagram, () => {
-    if (diagram) diagram.scene.picked = -1;
+  guard("incidents", "list of incidents", () => drawIncidents(model, diagram, readAddress().get("incident"), () => {
     drawAnswer();
+    diagram?.open("", []);
     size();
   }));
-  guard("latency", "plot of latencies", () => drawLatency(model, names, point => diagram?.showWrite(point)));
+  guard("latency", "plot of latencies", () => drawLatency(model, names, lines, point => diagram?.showWrite(point)));
+  if (diagram) {
+    guard("diagram", "timeline", () => {
+      applyAddress(diagram, readAddress());
+      filters(diagram);
+      search(diagram);
+    });
+    globalThis.describeView = () => writeAddress(diagram, false);
+    addEventListener("hashchange", () => location.reload()); // a link that is pasted into an open page
+  }
   size();
   guard("more", "full report", () => sections(model, names));
 
@@ -86,6 +102,7 @@ async function start() {
   addEventListener("beforeprint", () => restyle(false, true));
   addEventListener("afterprint", () => restyle(night));
   globalThis.picture = diagram?.scene;
+  document.body.dataset.drawn = "";
 }
 
 start().catch(error => guard("diagram", "report", () => { throw error; }));

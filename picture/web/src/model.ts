@@ -5,7 +5,8 @@ export interface Model {
   screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
   scenes?: SceneData[]; sequence?: Sequence; incidents?: Incident[]; latency?: Latency;
-  proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; cuts?: Period[]; calls?: Period[];
+  proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; faults?: Period[]; calls?: Period[];
+  sources: string[] | null; lines: Line[] | null; left_lines: number;
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
 
@@ -22,26 +23,19 @@ export interface Members { columns: string[]; rows: { status: string; cells: str
 export interface Incidents { title: string; columns: string[]; rows: { cells: string[]; main?: boolean }[] }
 export interface LatencyTable { title: string; columns: string[]; rows: string[][]; note: string }
 export interface Witness {
-  title: string; nodes: string[]; calls: WitnessSpan[]; faults: WitnessSpan[];
-  rows: { time: string; node: string; says: string; fault?: boolean; wrong?: boolean }[];
+  title: string; rows: { time: string; node: string; says: string; fault?: boolean; wrong?: boolean }[];
 }
-export interface WitnessSpan { node: string; from: number; to: number | null; says: string; label?: string; put?: boolean; wrong?: boolean }
 export interface Note { kind: string; text: string; line?: { file: string; line: number; text: string } }
 export interface Procedure {
   number: number; title: string; run: string[]; steps: { text: string; run: string[] }[];
   destructive: boolean; destroys?: string; not_when?: string; keep?: string; versions?: string; origin?: string; source?: string;
 }
 
-// These are the types of report/sequence.
+// These are the types of report/chart.
 export interface Sequence { writes: Write[]; finding: string; open: boolean; notes: string[] }
-export interface Write { title: string; index: number; stuck: boolean; nodes: string[]; steps: SequenceStep[]; times?: Times }
+export interface Write extends SceneData { index: number; stuck: boolean; times?: Times }
 export interface Times { title: string; parts: Part[] }
 export interface Part { step: string; label: string; text: string; took_ns: number }
-export interface SequenceStep {
-  from: number; to: number; name: string; detail: string;
-  state: "done" | "not_logged" | "expected" | "omitted" | "blocked" | "lost" | "unavailable" | "rejected" | "late";
-  lines: { source: string; line: number; text: string; says?: string }[] | null;
-}
 
 export interface Node {
   name: string; says: string; logged: boolean; shift: number; drift: number;
@@ -64,7 +58,14 @@ export interface Stack { label: string; state: string; count: number; frames: { 
 export interface SceneStep {
   from: string; to?: string; label: string; at: { source: string; line: number }; rejection?: boolean; lost?: boolean; offending?: boolean;
   time?: string; text?: string; caption?: string; wrong?: string; count?: number;
-  evidence?: boolean; unconfirmed?: boolean; process?: boolean; gap?: boolean;
+  evidence?: boolean; unconfirmed?: boolean; process?: boolean; client?: boolean; gap?: boolean; lines?: Quote[];
+  state?: "done" | "not_logged" | "expected" | "omitted" | "blocked" | "lost" | "unavailable" | "rejected" | "late";
+}
+export interface Quote { source: string; line: number; text: string; says?: string }
+
+/** The fields are the source, the line, its text, its time and its node. */
+export interface Line {
+  s: number; l: number; x: string; t: number | null; n: number; term?: number; index?: [number, number]; key?: string;
 }
 
 export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }
@@ -73,17 +74,21 @@ export interface Incident { from: number; to: number; main: boolean; sequence?: 
 export interface View {
   screen: Screen; proof: Proof[]; culprits: number[]; stuck: Stuck | null; command: string; episode: number; scenes?: SceneData[];
 }
-export interface Period { node: number; from: number; to: number; says: string }
+export interface Period { node: number; from: number; to: number; says: string; place: string; marked?: boolean; wrong?: boolean }
 export interface Stuck { index: number; leader: number }
 export interface Proof { at: number | null; node: number; says: string; text: string; place: string }
-export interface Trouble { node: number; peers: number[]; from: number; to: number; until: number; times: number; kind: string; says: string }
+export interface Trouble {
+  node: number; peers: number[]; from: number; to: number; until: number; times: number; kind: string; says: string;
+  unreachable?: boolean; in_flight?: number;
+}
 export interface Entry { index: number; term: number; leader: number; fate: string; steps: { node: number; gate: string; at: number }[] }
 export interface Latency { points: LatencyPoint[]; since: number | null }
 export interface LatencyPoint { at: number; from: number; to: number; outlier: boolean; sequence: Sequence }
 
 interface Columns {
   sent: number[]; latency: number[]; from: number[]; to: number[]; type: number[]; fate: number[]; term: number[]; index: number[];
-  entries: number[]; sent_line: number[]; read_line: number[]; why: number[]; labels: string[]; names: string[];
+  entries: number[]; sent_line: number[]; read_line: number[]; sent_in: number[]; read_in: number[]; why: number[];
+  labels: string[]; names: string[];
   fates: string[]; whys: string[]; left: number; minus_one?: number[];
 }
 

@@ -1,6 +1,6 @@
 import type { Episode } from "./model";
 import type { Scene } from "./scene";
-import { drawCalls, drawCuts } from "./staged";
+import { drawCalls, drawFaults } from "./staged";
 import { DAY, clamp, duration } from "./text";
 import { drawTraffic } from "./traffic";
 
@@ -22,20 +22,28 @@ export function paint(s: Scene) {
   g.beginPath();
   g.rect(s.gutter, 0, s.width - s.gutter, s.height - 20);
   g.clip();
-  drawCuts(s);
   runs(s);
   roles(s);
   troubles(s);
   const discs = layOutDiscs(s);
   s.reserved = discs.map(d => ({ x: d.x - 18, y: d.y, width: 36 })); // they are drawn over the messages, whose labels must avoid them
-  if (s.messages.count) drawTraffic(s);
   drawCalls(s);
+  if (s.messages.count) drawTraffic(s);
+  drawFaults(s);
   drawDiscs(s, discs);
+  outlineCurrent(s);
   g.restore();
   labels(s);
   overview(s);
   document.getElementById("caption")!.textContent = s.caption;
   canvas.classList.toggle("pan", s.zoomed);
+}
+
+function outlineCurrent({ g, current, colour }: Scene) {
+  if (!current) return;
+  g.strokeStyle = colour.ink;
+  g.lineWidth = 2;
+  g.strokeRect(current.x - 3, current.y - 3, current.width + 6, current.height + 6);
 }
 
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500].flatMap(a => [a, a * 1e3]).concat([1e6, 2e6, 5e6, 1e7, 15e6, 3e7, 6e7, 12e7, 3e8, 6e8, 9e8, 18e8, 36e8, 72e8, 216e8, 864e8]).sort((a, b) => a - b);
@@ -71,7 +79,9 @@ function episodes(s: Scene) {
   s.font(12, 600);
   const weight = (e: Episode) => 2 * +e.main + +costs(e);
   for (const e of seen.sort((a, b) => weight(b) - weight(a) || b.from - a.from)) { // label the answer's episode first, then those that cost writes
-    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point || !s.messages.count && e.to - e.from > 6e8 ? "incident lasting " : e.point === "apply-stalled" ? "apply stalled for " : e.point === "proposal-dropped" ? "proposals failed for "
+    const { from, width } = edges(e);
+    const what = !costs(e) ? "degraded for " : !e.point || !s.messages.count ? "incident lasting "
+      : e.point === "apply-stalled" ? "apply stalled for " : e.point === "proposal-dropped" ? "proposals failed for "
       : e.impact === "slow" ? (e.point === "no-leader" ? "incident lasting " : "writes delayed by ") : "no commits for ";
     const brief = e.to - e.from < 1e3 && e.open ? "incident as the logs end" : what + duration(e.to - e.from), whole = e.open && !brief.endsWith("end") ? brief + ", until the logs end" : brief;
     let said = 8;
@@ -83,7 +93,8 @@ function episodes(s: Scene) {
       said = long;
       break;
     }
-    s.spots.push({ x: from, y: 22, width: Math.max(width, said), height: 22, text: e.says, more: s.names.moment(e.from, 3) + (e.open ? " to the end" : " to " + s.names.stamp(e.to, 3)) });
+    s.spots.push({ x: from, y: 22, width: Math.max(width, said), height: 22, lines: () => s.lines.listAt(-1, e.from),
+      text: e.says, more: s.names.moment(e.from, 3) + (e.open ? " to the end" : " to " + s.names.stamp(e.to, 3)) });
   }
 }
 
@@ -117,7 +128,10 @@ function runs(s: Scene) {
         if (back - to > s.measure(text) + 20) s.write(text, Math.max(to + 12, s.gutter + 4), y + 1, "bad");
       } else { g.fillStyle = s.colour.life; g.fillRect(to - 1, y - 7, 3, 14); }
       const name = s.names.node(i);
-      s.spots.push({ x: to - 8, y: y - 9, width: Math.max(back - to, 16), height: 18, text: died ? name + (next ? " was down for " + away : " is down") : name + " was shut down" + (next ? " for " + away : ""), more: n.says });
+      s.spots.push({ x: to - 8, y: y - 9, width: Math.max(back - to, 16), height: 18,
+        lines: () => [...s.lines.listAt(i, r.last), ...next ? s.lines.listAt(i, next.from) : []],
+        text: died ? name + (next ? " was down for " + away : " is down") : name + " was shut down" + (next ? " for " + away : ""),
+        more: n.says });
     });
   });
 }
@@ -139,7 +153,9 @@ function roles(s: Scene) {
       s.font(12, 600);
       const text = [whole, leads ? "leader" : "candidate", leads && r.term ? String(r.term) : ""].find(t => t && s.measure(t) < width - 14);
       if (text) s.write(text, x + 8, y + height / 2 + 1, leads ? "onlead" : "ink", leads ? undefined : "paper");
-      s.spots.push({ x, y, width, height, text: name + (leads ? " is leader" : " campaigns" + (r.times > 1 ? `, ${r.times} times` : "")) + term, more: `${s.names.moment(r.from, 3)} to ${s.names.stamp(r.to, 3)}, ${duration(r.to - r.from)}` });
+      s.spots.push({ x, y, width, height, lines: () => s.lines.listAt(i, r.from),
+        text: name + (leads ? " is leader" : " campaigns" + (r.times > 1 ? `, ${r.times} times` : "")) + term,
+        more: `${s.names.moment(r.from, 3)} to ${s.names.stamp(r.to, 3)}, ${duration(r.to - r.from)}` });
     }
     if (n.pause) {
       const x = s.x(s.at(i, n.pause[0])), width = s.x(s.at(i, n.pause[1])) - x, text = "paused for " + duration(n.pause[1] - n.pause[0]);
@@ -147,7 +163,8 @@ function roles(s: Scene) {
       g.strokeStyle = s.colour.bad; g.lineWidth = 2; g.setLineDash([2, 5]); stroke(s, x, y + height / 2, x + width, y + height / 2); g.setLineDash([]);
       s.font(12, 600);
       if (s.measure(text) < width - 20) s.write(text, x + 12, y + height / 2 + 1, "bad", "paper");
-      s.spots.push({ x, y, width, height, text: name + " was " + text, more: "it logged nothing, then resumed" });
+      s.spots.push({ x, y, width, height, lines: () => n.pause!.flatMap(at => s.lines.listAt(i, at)),
+        text: name + " was " + text, more: "it logged nothing, then resumed" });
     }
   });
 }
@@ -176,7 +193,10 @@ function troubles(s: Scene) {
     g.globalAlpha = 1; g.fillRect(p.from, y, 3, 17);
     const until = s.x(s.at(t.node, t.until)), rest = Math.max(p.to, p.x + p.width + 5);
     if (until > rest) g.fillRect(rest, y + 8, until - rest, 1); // no line shows an earlier end
-    s.spots.push({ x: Math.min(p.from, p.x), y, width: Math.max(width, p.width + 10), height: 17, text: `${s.names.node(t.node)} ${t.says}${t.times > 1 ? `, ${t.times} times` : ""}`, more: s.names.moment(t.from, 3) + (t.to > t.from ? " to " + s.names.stamp(t.to, 3) : "") });
+    s.spots.push({ x: Math.min(p.from, p.x), y, width: Math.max(width, p.width + 10), height: 17,
+      lines: () => [...new Set([t.from, t.to].flatMap(at => s.lines.listAt(t.node, at)))],
+      text: `${s.names.node(t.node)} ${t.says}${t.times > 1 ? `, ${t.times} times` : ""}`,
+      more: s.names.moment(t.from, 3) + (t.to > t.from ? " to " + s.names.stamp(t.to, 3) : "") });
     if (written.some(w => w[0] === y && p.x < w[2] + 8 && p.x + p.width > w[1] - 8)) continue;
     written.push([y, p.x, p.x + p.width]);
     s.write(p.text, p.x, y + 9, serious ? "bad" : "dim");
@@ -210,7 +230,8 @@ function drawDiscs(s: Scene, discs: Disc[]) {
     g.beginPath(); g.roundRect(x - width / 2, d.y - 10, width, 17, 8.5); g.stroke(); g.fill();
     s.write(text, x - s.measure(text) / 2, d.y - 1, "paper");
     const p = model.proof[d.lines[0]];
-    s.spots.push({ x: x - width / 2, y: d.y - 10, width, height: 17, proof: d.lines[0], text: p.says, more: `${s.names.moment(p.at!, 6)}  ${p.place}` });
+    s.spots.push({ x: x - width / 2, y: d.y - 10, width, height: 17, proof: d.lines[0], lines: () => d.lines.map(k => model.proof[k].place),
+      text: p.says || "Evidence " + text, more: `${s.names.moment(p.at!, 6)}  ${p.place}` });
   }
 }
 
@@ -224,9 +245,11 @@ function labels(s: Scene) {
       while (text.length > 2 && s.measure("…" + text) > s.gutter - 10) text = text.slice(1);
       text = "…" + text;
     }
-    s.write(text, 0, s.middle(i) + 1, s.only >= 0 && s.only !== i ? "quiet" : "ink");
+    s.write(text, 0, s.middle(i) + 1, "ink");
     if (n.shift && !s.asLogged) { s.font(11); s.write("clock " + (n.shift > 0 ? "+" : "−") + duration(Math.abs(n.shift)), 0, s.middle(i) + 16, "dim"); }
-    s.spots.push({ x: 0, y: s.middle(i) - 14, width: s.gutter - 4, height: 28, node: i, text: n.name + (n.says ? ": " + n.says : ""), more: n.shift ? (s.asLogged ? "its clock is skewed, and shown uncorrected" : "its timestamps are aligned with the clock of " + s.names.node(s.model.clock)) : undefined });
+    s.spots.push({ x: 0, y: s.middle(i) - 14, width: s.gutter - 4, height: 28, text: n.name + (n.says ? ": " + n.says : ""),
+      more: n.shift ? (s.asLogged ? "its clock is skewed, and shown uncorrected"
+        : "its timestamps are aligned with the clock of " + s.names.node(s.model.clock)) : undefined });
   });
 }
 

@@ -1,7 +1,10 @@
 // The diagram's filters, and the collapsed sections below it.
-import { type Diagram, address } from "./diagram";
+import { writeAddress } from "./address";
+import type { Diagram } from "./diagram";
 import type { Model } from "./model";
+import { search as searchLines } from "./search";
 import { type Names, duration, element } from "./text";
+import { countLosses } from "./traffic";
 
 const $ = (id: string) => document.getElementById(id)!;
 
@@ -19,35 +22,66 @@ function copyText(text: string, button: HTMLElement) {
   area.select();
   document.execCommand("copy");
   area.remove();
+  button.focus();
   button.textContent = "Copied";
   setTimeout(() => { button.textContent = label; }, 1200);
 }
 
 const TOPICS: [number, string][] = [[0, "appends"], [2, "heartbeats"], [4, "votes"], [6, "proposals"], [7, "others"]];
 
-/** The buttons below the diagram. */
+/** Makes a button that is on or off. Its key identifies it among those of the next drawing. */
+function toggle(key: string, name: string, isOn: boolean, act: () => void): HTMLElement {
+  const button = element("button", name);
+  button.dataset.key = key;
+  button.ariaPressed = String(isOn);
+  button.onclick = act;
+  return button;
+}
+
+/** A button for each node, which hides its lane, its messages and its lines. The last one that is shown stays. */
+function nodeButtons(diagram: Diagram): HTMLElement[] {
+  const s = diagram.scene, { nodes } = s.model;
+  const again = () => { diagram.resize(); filters(diagram); searchLines(diagram); };
+  const buttons = nodes.map((n, i) => toggle("node " + n.name, s.names.node(i), !s.hidden.has(i), () => {
+    if (!s.hidden.delete(i) && s.hidden.size + 1 < nodes.length) s.hidden.add(i);
+    s.current = null;
+    again();
+  }));
+
+  const all = element("button", "Show all");
+  all.dataset.key = "all nodes";
+  all.onclick = () => { s.hidden.clear(); again(); };
+  return nodes.length > 1 ? [element("span", "Nodes"), ...buttons, all] : [];
+}
+
+/** Draws the buttons around the diagram, and keeps the focus on the one that has it. */
 export function filters(diagram: Diagram) {
   const s = diagram.scene, { model } = s, box = $("filters"), again = () => { filters(diagram); diagram.draw(); };
+  const focused = (document.activeElement as HTMLElement | null)?.dataset.key;
+  $("nodes").replaceChildren(...nodeButtons(diagram));
   box.replaceChildren();
   if (s.messages.count) {
     const counts = new Map<number, number>();
     for (const type of model.messages.type) { const topic = type < 6 ? type & ~1 : type; counts.set(topic, (counts.get(topic) ?? 0) + 1); }
     box.append(element("span", "Messages"));
     for (const [topic, name] of TOPICS) if (counts.has(topic)) {
-      const button = element("button", `${name} ${counts.get(topic)!.toLocaleString("en")}`);
-      button.setAttribute("aria-pressed", String(s.shown[topic]));
-      button.onclick = () => { s.shown[topic] = !s.shown[topic]; if (topic < 6) s.shown[topic + 1] = s.shown[topic]; again(); };
-      box.append(button);
+      box.append(toggle(name, `${name} ${counts.get(topic)!.toLocaleString("en")}`, s.shown[topic], () => {
+        s.shown[topic] = !s.shown[topic];
+        if (topic < 6) s.shown[topic + 1] = s.shown[topic];
+        again();
+      }));
     }
     if (model.messages.left) box.append(element("span", `${model.messages.left.toLocaleString("en")} more outside the incident are omitted`));
     box.append(...entryButtons(diagram, again));
   }
-  const toggle = (name: string, on: boolean, act: () => void) => { const b = element("button", name); b.setAttribute("aria-pressed", String(on)); b.onclick = () => { act(); again(); }; box.append(b); };
-  if (model.clock >= 0) toggle("uncorrected clocks", s.asLogged, () => s.clocks(!s.asLogged));
-  if (s.folded.length || s.unfold) toggle(s.unfold ? "all nodes" : `${s.folded.length} more nodes`, true, () => { s.unfold = !s.unfold; diagram.resize(); });
+  if (model.clock >= 0) box.append(toggle("clocks", "uncorrected clocks", s.asLogged, () => { s.clocks(!s.asLogged); again(); }));
+
   const link = element("button", "Copy link to this view");
-  link.onclick = () => { history.replaceState(null, "", address(s)); copyText(location.href, link); };
-  box.append(link, element("span", "Drag to pan, Ctrl+scroll to zoom, n and p to step through the evidence", "hint"));
+  link.dataset.key = "link";
+  link.onclick = () => { history.replaceState(null, "", writeAddress(diagram, true)); copyText(location.href, link); };
+  const hint = "Drag to pan, Ctrl+scroll to zoom. Keys: ← → + −, j k for marks, n p for evidence, / to search";
+  box.append(link, element("span", hint, "hint"));
+  [...$("diagram").querySelectorAll<HTMLElement>(".filters [data-key]")].find(button => button.dataset.key === focused)?.focus();
 }
 
 function entryButtons(diagram: Diagram, again: () => void): HTMLElement[] {
@@ -55,7 +89,7 @@ function entryButtons(diagram: Diagram, again: () => void): HTMLElement[] {
   if (at < 0) return [];
   const step = (by: number, text: string, name: string) => {
     const button = element("button", text);
-    button.setAttribute("aria-label", name);
+    button.ariaLabel = button.dataset.key = name;
     button.onclick = () => {
       const next = entries[Math.max(0, Math.min(entries.length - 1, at + by))], first = Math.min(...next.steps.map(x => x.at)), span = s.to - s.from;
       s.entry = next.index;
@@ -103,6 +137,7 @@ const SHOWN = 200;
 function groups(model: Model) {
   const search = element("input"), place = element("div"), count = element("p");
   search.type = "search";
+  search.id = "groups";
   search.placeholder = "name, verdict or cause";
   search.setAttribute("aria-label", "Search the groups");
   const all = model.groups.map(g => `${g.name} ${g.verdict} ${g.says}`.toLowerCase());
@@ -116,17 +151,25 @@ function groups(model: Model) {
   section(`All groups (${model.groups.length.toLocaleString("en")})`, search, count, place);
 }
 
-/** The diagram as rows, for screen readers and for searching. */
+/** The diagram as rows, for screen readers. */
 function chronicle(model: Model, names: Names): Cell[][] {
   const rows: [number, number, string][] = [];
   model.nodes.forEach((n, i) => {
-    for (const r of n.roles) rows.push([r.from, i, (r.role === "leader" ? "becomes leader" : "campaigns" + (r.times > 1 ? `, ${r.times} times` : "")) + (r.term ? " in term " + r.term : "")]);
+    for (const r of n.roles) {
+      const says = r.role === "leader" ? "is the leader" : "campaigns" + (r.times > 1 ? `, ${r.times} times` : "");
+      rows.push([r.from, i, says + (r.term ? " in term " + r.term : "")]);
+    }
     n.runs.forEach((r, k) => {
       if (k) rows.push([r.from, i, "restarts"]);
       if (r.end !== "runs") rows.push([r.to, i, r.end === "died" ? "goes down" : "shuts down"]);
     });
     if (n.pause) rows.push([n.pause[0], i, "is paused for " + duration(n.pause[1] - n.pause[0])]);
   });
-  for (const t of model.troubles) rows.push([t.from, t.node, (t.kind === "lost" ? `${t.times} ` : "") + t.says + (t.kind !== "lost" && t.times > 1 ? `, ${t.times} times` : "") + (t.to > t.from ? ", until " + names.stamp(t.to, 3) : "")]);
+  for (const t of model.troubles) {
+    const says = t.kind === "lost" ? countLosses(t) : t.says + (t.times > 1 ? `, ${t.times} times` : "");
+    rows.push([t.from, t.node, says + (t.to > t.from ? ", until " + names.stamp(t.to, 3) : "")]);
+  }
+  for (const p of model.faults ?? []) rows.push([p.from, p.node, `is ${p.says} by raftdiag stress, for ${duration(p.to - p.from)}`]);
+  for (const p of model.calls?.filter(call => call.marked) ?? []) rows.push([p.to, p.node, "client: " + p.says]);
   return rows.sort((a, b) => a[0] - b[0] || a[1] - b[1]).slice(-400).map(([at, node, says]) => [names.moment(at, 3), names.node(node), says]);
 }

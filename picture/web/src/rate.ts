@@ -54,7 +54,7 @@ function drawBars(s: Scene, node: number, { all, failed }: Counts, first: number
 
   // The mean over less than a second would be an extrapolation.
   const seconds = (Math.min(first + all.length * bin, s.model.end) - Math.max(first, 0)) / 1e6;
-  if (tall < RATE_HEIGHT || s.only >= 0 && !total) return;
+  if (tall < RATE_HEIGHT) return;
   const text = seconds >= 1 && total ? `sends ${Number((total / seconds).toPrecision(2)).toLocaleString("en")}/s` : `${total} sent`;
   s.font(12);
   if (s.free(s.gutter + 4, base - tall - 9, s.measure(text))) s.write(text, s.gutter + 4, base - tall - 9, "dim", "paper");

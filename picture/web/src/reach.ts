@@ -83,7 +83,9 @@ function ring(model: Model, names: Names, links: Trouble[], at: number, worst: b
   const all = model.nodes.map((_, i) => i), down = all.filter(i => !runs(i)), suffering = all.filter(i => runs(i) && all.some(j => cut(i, j)));
   const speaker = suffering.includes(leader) ? leader : suffering[0], lost = speaker === undefined ? [] : all.filter(j => cut(speaker, j)).map(j => names.node(j));
   let says = leader < 0 ? "No known leader" : names.node(leader) + " is leader";
-  if (lost.length) says += speaker === leader ? " but cannot reach " + list(lost) : "; " + names.node(speaker) + " cannot reach " + list(lost);
+  const isUnproven = links.some(t => t.node === speaker && during(t.from, t.until, at) && !t.unreachable);
+  const trouble = (isUnproven ? " has link errors with " : " cannot reach ") + list(lost);
+  if (lost.length) says += speaker === leader ? " but" + trouble : "; " + names.node(speaker) + trouble;
   else if (down.length) says += "; " + list(down.map(i => names.node(i))) + (down.length > 1 ? " are" : " is") + " down";
   caption.replaceChildren(element("b", says), " at " + names.moment(at, model.end < 2e7 ? 1 : 0));
   svg.setAttribute("aria-label", caption.textContent + " (log of " + duration(model.end) + ")");

@@ -12,7 +12,7 @@ export function report(model: Model, names: Names) {
   const { screen, label } = model;
   const when = model.end > 0 ? names.extent() : "";
   document.title = `${label}: ${model.headline}`;
-  $("verdict").textContent = label;
+  $("verdict").textContent = $("verdict").dataset.label = label;
   $("verdict").className = "badge " + label;
   $("where").textContent = [model.group, when].filter(Boolean).join("  ·  ");
   $("headline").textContent = model.headline;
@@ -119,6 +119,7 @@ export function evidence({ screen, proof }: Model, names: Names, diagram: Diagra
   screen?.evidence.forEach((line, k) => {
     const { at, text } = proof[k], item = element("li"), whole = element("code", text, "whole");
     const place = element("button", String(k + 1), "n"), about = [`${line.file}:${line.line}`, at === null ? "" : names.moment(at, 3), line.note];
+    place.dataset.key = proof[k].place;
     place.ariaLabel = `Show line ${k + 1} in full` + (diagram ? " and in the timeline" : "");
     item.append(place, element("code", line.text), element("small", about.filter(Boolean).join("  ·  ")), whole);
     item.onclick = () => {
@@ -131,5 +132,5 @@ export function evidence({ screen, proof }: Model, names: Names, diagram: Diagra
   });
   if (proof.length <= FIRST_LINES) return;
   const more = $("evidence").appendChild(element("button", `Show all ${proof.length} lines`, "link"));
-  more.onclick = () => { $("proof").classList.add("all"); more.remove(); };
+  more.onclick = () => { $("proof").classList.add("all"); more.remove(); $("proof").querySelector<HTMLElement>(".extra .n")!.focus(); };
 }

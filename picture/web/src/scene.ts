@@ -1,8 +1,12 @@
+import type { Lines } from "./lines";
 import { type Messages, type Model, type Trouble, LOST, NOT_SENT, arrange, offset } from "./model";
 import { type Names, clamp, element } from "./text";
 
-/** A region of the canvas with a tooltip. */
-export interface Spot { x: number; y: number; width: number; height: number; text: string; more?: string; proof?: number; node?: number }
+/** A region of the canvas with a tooltip. One that has lines is a mark, which the reader can open. */
+export interface Spot {
+  x: number; y: number; width: number; height: number; text: string; more?: string; proof?: number;
+  lines?: () => string[]; // their places
+}
 
 /** A message, with the equal ones that would be drawn on top of it. */
 export interface Arrow {
@@ -41,8 +45,8 @@ export class Scene {
   from = 0; to = 0;
   readonly whole: [number, number];
   lanes: (Lane | null)[] = []; // null: the lane is collapsed
-  folded: number[] = [];
-  unfold = false;
+  hidden = new Set<number>();  // the nodes whose lanes are collapsed
+  readonly folds: boolean;     // some are at first
   rows = new Map<Trouble, number>();
   readonly serious: Set<Trouble>; // those of an episode; the others come with starts and stops
   spots: Spot[] = [];
@@ -53,14 +57,14 @@ export class Scene {
   rateHeight = RATE_HEIGHT;
   interest: number | null = null; // when the selected incident began
   colour = {} as Record<Colour, string>;
-  only = -1;          // the node whose messages are shown alone
+  current: Spot | null = null; // the mark that is open
   entry: number;      // the index that is followed
   picked = -1;        // a line of proof
   asLogged = false;
   shown: boolean[];   // by type of message
   usual = 0; slow = 0; // latencies: the median, and one that few exceed
 
-  constructor(readonly model: Model, readonly names: Names, readonly canvas: HTMLCanvasElement) {
+  constructor(readonly model: Model, readonly names: Names, readonly lines: Lines, readonly canvas: HTMLCanvasElement) {
     this.g = canvas.getContext("2d")!;
     const margin = model.end * .012 + 1;
     this.whole = [-margin, model.end + margin];
@@ -69,6 +73,8 @@ export class Scene {
     this.shown = model.messages.labels.map((_, i) => i !== 2 && i !== 3); // delivered heartbeats are noise
     this.serious = new Set(model.troubles.filter(t => t.kind !== "request_slow" && model.episodes.some(e => t.until >= e.from - 2e6 && t.from <= e.to + 2e6)));
     this.clocks(false);
+    this.folds = model.nodes.length > FEW_LANES;
+    if (this.folds) this.fold();
   }
 
   /** Aligns all timestamps to one clock, or shows them as logged. */
@@ -106,7 +112,7 @@ export class Scene {
   /** Whether a message is drawn. Failed messages ignore the filter. */
   visible(i: number): boolean {
     const c = this.model.messages, r = this.messages.row[i], from = c.from[r], to = c.to[r];
-    return (this.shown[c.type[r]] || this.broken(i)) && (this.only < 0 || from === this.only || to === this.only) && !!this.lanes[from] && !!this.lanes[to];
+    return (this.shown[c.type[r]] || this.broken(i)) && !!this.lanes[from] && !!this.lanes[to];
   }
 
   /** The first message sent at a time or later. */
@@ -144,25 +150,25 @@ export class Scene {
   /** Lays out the lanes, each with its errors below it. */
   layout() {
     const { model } = this;
-    this.fold();
     this.font(13, 600);
-    const open = model.nodes.map((_, i) => i).filter(i => !this.folded.includes(i));
+    const open = model.nodes.map((_, i) => i).filter(i => !this.hidden.has(i));
     this.gutter = Math.min(Math.max(...open.map(i => this.measure(this.names.node(i)))) + 16, this.width < 600 ? 74 : 190);
     const view = [this.from, this.to];
     [this.from, this.to] = this.whole;
     this.rows.clear();
     const crowded = open.length > FEW_LANES;
     this.rateHeight = crowded ? 12 : RATE_HEIGHT;
-    let y = 40 + (model.episodes.length ? 20 : 0) + (this.messages.count ? this.rateHeight + 10 : 0), last = y;
+    let y = 40 + (model.episodes.length ? 20 : 0) + (this.messages.count ? this.rateHeight + 10 : model.faults ? 20 : 0), last = y;
     this.lanes = model.nodes.map((_, i) => {
-      if (this.folded.includes(i)) return null;
+      if (this.hidden.has(i)) return null;
       const most = crowded ? 1 : 3, isLong = model.end > CLOSE_VIEW; // zooming in then reveals other errors
-      const rows = isLong ? Math.min(most, model.troubles.filter(t => t.node === i).length) : this.stack(i, most), lane = { y, height: 18, rows, bottom: y + 18 + rows * 20 + (rows ? 4 : 0) };
+      const rows = isLong ? Math.min(most, model.troubles.filter(t => t.node === i).length) : this.stack(i, most);
+      const lane = { y, height: 18, rows, bottom: y + 18 + rows * 20 + (rows ? 4 : 0) + (model.calls ? 26 : 0) };
       last = lane.bottom;
-      y = last + (this.messages.count ? crowded ? 36 : 76 : crowded ? 8 : 26);
+      y = last + (this.messages.count ? crowded ? 36 : 76 : crowded ? 8 : model.faults || model.calls ? 52 : 26);
       return lane;
     });
-    this.height = last + 42 + (model.calls ? 12 : 0); // the labels of a witness are below the lanes
+    this.height = last + 42;
     const gaps = Math.max(open.length - 1, 1), top = this.canvas.getBoundingClientRect().top + scrollY;
     const spare = this.width < 600 || crowded ? 0 : clamp((innerHeight - top - this.height - 64) / gaps, 0, this.messages.count ? 70 : 44);
     let k = 0;
@@ -186,16 +192,14 @@ export class Scene {
     return seen.sort((a, b) => +this.serious.has(b) - +this.serious.has(a) || b.to - a.to).slice(0, MOST_TROUBLES);
   }
 
-  /** Collapses the least informative lanes if there are many. */
+  /** Collapses the least informative lanes. */
   private fold() {
     const { model } = this, all = model.nodes.map((_, i) => i);
-    this.folded = [];
-    if (this.unfold || all.length <= FEW_LANES) return;
     const weight = all.map(i => {
       const n = model.nodes[i], said = model.troubles.filter(t => t.node === i || t.peers.includes(i)).length;
       return (model.culprits.includes(i) ? 1e6 : 0) + (i === model.stuck?.leader ? 1e6 : 0) + (model.proof.some(p => p.node === i) ? 1e5 : 0) + n.roles.length * 100 + said + (n.runs.length > 1 ? 50 : 0);
     });
-    this.folded = all.sort((a, b) => weight[b] - weight[a] || a - b).slice(FEW_LANES);
+    this.hidden = new Set(all.sort((a, b) => weight[b] - weight[a] || a - b).slice(FEW_LANES));
   }
 
   /** Puts each error of a node into the first row with room for its label. Returns the number of rows. */

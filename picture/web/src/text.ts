@@ -107,5 +107,8 @@ export function shorten(names: string[], long = 17): string[] {
   const common = (words: string[]) => words.reduce((a, b) => { let k = 0; while (k < a.length && a[k] === b[k]) k++; return a.slice(0, k); });
   const head = common(names), tail = common(names.map(n => [...n.slice(head.length)].reverse().join(""))).length;
   const from = Math.max(head.slice(0, -1).lastIndexOf("-"), head.slice(0, -1).lastIndexOf("."), head.slice(0, -1).lastIndexOf(":")) + 1;
-  return names.map(n => n.slice(from, n.length - tail) || n);
+
+  // A long ID has no words. It keeps the characters that differ, and a few before them.
+  const cut = head.length - from >= long ? head.length - 4 : from;
+  return names.map(n => (cut > from ? "…" : "") + (n.slice(cut, n.length - tail) || n));
 }

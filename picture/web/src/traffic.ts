@@ -1,6 +1,7 @@
 // Chooses how the messages in view are drawn: as labelled arrows if those fit, and otherwise as a rate.
 import { drawArrows, layOutArrows } from "./arrows";
 import { drawRates } from "./rate";
+import type { Trouble } from "./model";
 import type { Scene } from "./scene";
 import { clamp } from "./text";
 
@@ -26,19 +27,24 @@ function labelLosses(s: Scene) {
   const many = s.model.troubles.length > 12;
   s.font(12, 600);
   for (const t of s.model.troubles) {
-    const to = t.peers[0], isHidden = s.only >= 0 && t.node !== s.only && to !== s.only || !s.lanes[t.node] || !s.lanes[to];
+    const to = t.peers[0], isHidden = !s.lanes[t.node] || !s.lanes[to];
     if (t.kind !== "lost" || isHidden || many && t.times < 2) continue;
     const from = s.at(t.node, t.from), until = s.at(t.node, t.to);
     if (until < s.from || from > s.to) continue;
 
     // Several links of one sender often fail together, and their labels then follow each other.
-    const text = `${t.times} ${t.says}`, width = s.measure(text), y = s.lanes[t.node]!.y - s.rateHeight - 11;
+    const text = t.says, width = s.measure(text), y = s.lanes[t.node]!.y - s.rateHeight - 11;
     const start = clamp(s.x(from), s.gutter + 4, Math.max(s.gutter + 4, s.width - width - 8));
     const after = s.texts.filter(other => other.y === y).map(other => other.x + other.width + 14);
     const x = [start, ...after.filter(at => at > start && at < s.x(until))].find(at => at + width < s.width && s.free(at, y, width));
     if (x === undefined) continue;
     s.write(text, x, y, "bad", "soft");
     const more = `${s.names.stamp(t.from, 3)} to ${s.names.stamp(t.to, 3)}`;
-    s.spots.push({ x, y: y - 8, width, height: 16, text: `${s.names.node(t.node)}: ${text}`, more });
+    s.spots.push({ x, y: y - 8, width, height: 16, text: `${s.names.node(t.node)}: ${countLosses(t)}`, more,
+      lines: () => s.lines.listAt(t.node, t.from) });
   }
 }
+
+/** Counts a run of losses. The answer's rows also count the messages in flight, which have not been received either. */
+export const countLosses = (t: Trouble) =>
+  `${t.times} ${t.says}` + (t.in_flight ? `, and ${t.in_flight} more in flight when the logs end` : "");

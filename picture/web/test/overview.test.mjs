@@ -85,10 +85,10 @@ test("the stuck write is beside the committed one, and an arrow shows its lines"
   assert.ok(await page.locator(".write .names b").first().evaluate(isWhole), "a long name is cut off");
   assert.match(await page.locator("#finding").textContent(), /^H3 .* not received by leader 1 from nodes 2 and 3/);
 
-  await page.locator(".write [data-state=lost]").first().click();
-  assert.match(await page.locator("#raw").innerText(), /responded\n.*node=2 msg="sending message" type=MsgAppResp .*index=60 /);
+  await page.locator(".write [data-state=lost] button").first().click();
+  assert.match(await page.locator(".stuck .raw").innerText(), /responded\n.*node=2 msg="sending message" type=MsgAppResp .*index=60 /);
   await page.locator(".write button").first().press("Enter");
-  assert.match(await page.locator("#raw").innerText(), /sent\n.*node=1 .*index=58 .*\n.*received\n.*node=2 .*index=58 /);
+  assert.match(await page.locator(".write .raw").first().innerText(), /sent\n.*node=1 .*index=58 .*\n.*received\n.*node=2 .*index=58 /);
 });
 
 for (const nodes of [3, 5]) test(`${nodes} nodes: a rate gives way to labelled arrows, and zooming keeps messages in view`, { skip }, async t => {
@@ -134,6 +134,12 @@ test("the strip selects one of five incidents", { skip }, async t => {
   const { from, to } = await look(page);
   assert.ok(from > 22e6 && from < 40e6 && to > 52e6 && to < 70e6, `the view is from ${from} to ${to}`);
 
+  await page.getByRole("button", { name: "Copy link to this view" }).click();
+  const ofIncident = await parts();
+  await page.reload();
+  await page.waitForSelector("[data-drawn]");
+  assert.deepEqual(await parts(), ofIncident, "the link has lost the incident");
+
   await page.locator("#chosen button").click();
   assert.deepEqual(await parts(), ofAnswer);
 });
@@ -148,7 +154,7 @@ test("the plot shows a slow follower, and a point draws its write", { skip }, as
   assert.match(await page.locator(".write figcaption").textContent(), /^Entry [1-3] committed$/);
   assert.match(await page.locator(".write .times").innerText(), /follower 2\s+1 ms/);
   await page.locator(".write button").first().click();
-  assert.match(await page.locator("#raw").innerText(), /node=1 msg="sending message" type=MsgApp /);
+  assert.match(await page.locator(".write .raw").first().innerText(), /node=1 msg="sending message" type=MsgApp /);
 
   await bars.first().click();
   assert.equal(await page.locator(".write figcaption").textContent(), "Entry 120 committed");

@@ -85,7 +85,7 @@ test("keys, pointer and filters", { skip }, async () => {
   assert.equal(await span(), whole, "0 shows the whole log");
   await page.keyboard.press("n");
   assert.equal(await page.locator("#proof li.on").count(), 1, "n chooses a line of proof");
-  assert.match(await page.locator("#live").textContent(), /^1 of /);
+  assert.match(await page.locator("#line").textContent(), /^1 of /);
   await page.keyboard.press("0");
   const leads = await page.evaluate(() => { const s = globalThis.picture.spots.find(x => / is leader/.test(x.text)), b = document.querySelector("canvas").getBoundingClientRect(); return [b.x + s.x + s.width / 2, b.y + s.y + s.height / 2]; });
   await page.mouse.move(...leads);
@@ -112,6 +112,7 @@ test("the five hypotheses or the members, quoted evidence, and a pointer to a wh
   await page.locator(".pointer.risk button").click();
   const shown = await page.locator(".procedure:focus").innerText();
   assert.match(shown, /Loses.*force-new-cluster.*endpoint health/s);
+  assert.match(await page.locator("#procedure-3").innerText(), /^Procedure 3\. Restore/, "the page has the procedures of --full");
   assert.deepEqual(wrong, []);
   await page.close();
 });
@@ -128,7 +129,7 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.locator("#proof li").first().waitFor();
   assert.equal(await page.locator("canvas").isVisible(), false);
   assert.match(await page.locator(".write figcaption").textContent(), /Entry 52/);
-  assert.equal(await page.locator(".message[data-state=not_logged]").count(), 4, "a status output shows no message");
+  assert.equal(await page.locator("[data-state=not_logged] .arrow").count(), 4, "a status output shows no message");
   assert.match(await page.locator("#next").textContent(), /^Next stepOn .* run this read-only command/);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
   assert.deepEqual(wrong, []);
@@ -193,7 +194,7 @@ test("a deviation: its source line, the messages around it and the logs", { skip
   for (const width of [1440, 820, 390]) {
     await page.setViewportSize({ width, height: 900 });
     await page.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-    const arrow = await page.locator(".lost .arrow.back").boundingBox(), lane = await page.locator(".names b").first().boundingBox();
+    const arrow = await page.locator(".lost .arrow.back").boundingBox(), lane = await page.locator("#deviation .names b").first().boundingBox();
     assert.ok(Math.abs(arrow.x - lane.x - lane.width / 2) < 2 && Math.abs(arrow.width - lane.width) < 2, `the arrow from node 1 to 0 at ${width} pixels`);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
   }

@@ -109,6 +109,9 @@ func describeEvent(e *model.Event, by *history.Member, nameOf map[string]string)
 	if y.Sign == model.AppendRefused && y.Way == model.Outbound {
 		t.text = "rejects entries that do not match its log[ at INDEX]"
 	}
+	if y.Sign == model.LinkDown && errclass.For(y.Trouble).ShowsNoConnection() {
+		t.text = "has no connection[ with PEER][: TROUBLE]"
+	}
 	return fillTemplate(t.text, e, peer), t.mood
 }
 
@@ -229,7 +232,7 @@ var signTemplates = map[model.Sign]signTemplate{
 	model.NoLeaderKnown:    {model.Ailing, "has no known leader"},
 
 	model.LinkUp:        {model.Routine, "is connected[ to PEER]"},
-	model.LinkDown:      {model.Ailing, "has no connection[ with PEER][: TROUBLE]"},
+	model.LinkDown:      {model.Ailing, "has a link error[ with PEER][: TROUBLE]"},
 	model.ContactLost:   {model.Ailing, "loses contact with [PEER|a peer]"},
 	model.SendDropped:   {model.Ailing, "drops outgoing messages[ to PEER][: TROUBLE]"},
 	model.PeerRefuses:   {model.Ailing, "is rejected[ by PEER][: TROUBLE]"},

@@ -1,6 +1,7 @@
 package serverlogs
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -30,7 +31,13 @@ func TestDescribeEvent(t *testing.T) {
 	}
 	for class := model.Trouble(1); int(class) <= len(model.Troubles()); class++ {
 		e := model.Event{Symptom: &model.Symptom{Sign: model.LinkDown, Trouble: class}, Text: "as it was"}
-		if says, _ := describeEvent(&e, &history.Member{}, nil); !strings.HasPrefix(says, "has no connection: ") {
+
+		// Only these errors show that there is no connection.
+		want := "has a link error: "
+		if slices.Contains([]string{"refused", "no_route", "name_unknown"}, class.String()) {
+			want = "has no connection: "
+		}
+		if says, _ := describeEvent(&e, &history.Member{}, nil); !strings.HasPrefix(says, want) {
 			t.Errorf("%v: %q", class, says)
 		}
 	}
