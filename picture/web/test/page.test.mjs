@@ -136,7 +136,7 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.close();
 });
 
-/** The trace of three nodes with 40 entries, whose new leader commits entry 41 alone. */
+/** The trace of three nodes with 40 committed entries, whose new leader commits entry 41 alone. */
 function earlyCommit() {
   const lines = [], seq = [0, 0, 0];
   const add = (node, kind, fields) => lines.push(JSON.stringify({ time: new Date(18e11 + lines.length).toISOString(), node, kind, ...fields, seq: ++seq[node] }));
@@ -149,11 +149,11 @@ function earlyCommit() {
     add(1, "received", back);
   };
   for (const node of [0, 1, 2]) {
-    add(node, "boot", { term: 1, vote: 0, last: 40, config: { voters: [0, 1, 2] }, tracer: "rafttrace" });
+    add(node, "boot", { term: 1, vote: 0, last: 40, commit: 40, config: { voters: [0, 1, 2] }, tracer: "rafttrace" });
     add(node, "appended", { term: 1, index: 40, last: 40 });
   }
   add(1, "hardstate", { term: 2, vote: 1 });
-  const append = { type: "MsgApp", log_term: 1, index: 40, entries: 0, commit: 0 };
+  const append = { type: "MsgApp", log_term: 1, index: 40, entries: 0, commit: 40 };
   for (const peer of [0, 2]) exchange(peer, { type: "MsgVote", log_term: 1, index: 40 }, { type: "MsgVoteResp" }, () => add(peer, "hardstate", { term: 2, vote: 1 }));
   for (const peer of [0, 2]) exchange(peer, append, { type: "MsgAppResp", index: 40 });
   add(1, "proposed", { term: 2, index: 41 });
