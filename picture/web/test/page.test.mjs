@@ -85,7 +85,7 @@ test("keys, pointer and filters", { skip }, async () => {
   assert.equal(await span(), whole, "0 shows the whole log");
   await page.keyboard.press("n");
   assert.equal(await page.locator("#proof li.on").count(), 1, "n chooses a line of proof");
-  assert.match(await page.locator("#live").textContent(), /^1 of /);
+  assert.match(await page.locator("#line").textContent(), /^1 of /);
   await page.keyboard.press("0");
   const leads = await page.evaluate(() => { const s = globalThis.picture.spots.find(x => / is leader/.test(x.text)), b = document.querySelector("canvas").getBoundingClientRect(); return [b.x + s.x + s.width / 2, b.y + s.y + s.height / 2]; });
   await page.mouse.move(...leads);
@@ -112,6 +112,7 @@ test("the five hypotheses or the members, quoted evidence, and a pointer to a wh
   await page.locator(".pointer.risk button").click();
   const shown = await page.locator(".procedure:focus").innerText();
   assert.match(shown, /Loses.*force-new-cluster.*endpoint health/s);
+  assert.match(await page.locator("#procedure-3").innerText(), /^Procedure 3\. Restore/, "the page has the procedures of --full");
   assert.deepEqual(wrong, []);
   await page.close();
 });
@@ -128,14 +129,14 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.locator("#proof li").first().waitFor();
   assert.equal(await page.locator("canvas").isVisible(), false);
   assert.match(await page.locator(".write figcaption").textContent(), /Entry 52/);
-  assert.equal(await page.locator(".message[data-state=not_logged]").count(), 4, "a status output shows no message");
+  assert.equal(await page.locator("[data-state=not_logged] .arrow").count(), 4, "a status output shows no message");
   assert.match(await page.locator("#next").textContent(), /^Next stepOn .* run this read-only command/);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
   assert.deepEqual(wrong, []);
   await page.close();
 });
 
-/** The trace of three nodes with 40 entries, whose new leader commits entry 41 alone. */
+/** The trace of three nodes with 40 committed entries, whose new leader commits entry 41 alone. */
 function earlyCommit() {
   const lines = [], seq = [0, 0, 0];
   const add = (node, kind, fields) => lines.push(JSON.stringify({ time: new Date(18e11 + lines.length).toISOString(), node, kind, ...fields, seq: ++seq[node] }));
@@ -148,11 +149,11 @@ function earlyCommit() {
     add(1, "received", back);
   };
   for (const node of [0, 1, 2]) {
-    add(node, "boot", { term: 1, vote: 0, last: 40, config: { voters: [0, 1, 2] }, tracer: "rafttrace" });
+    add(node, "boot", { term: 1, vote: 0, last: 40, commit: 40, config: { voters: [0, 1, 2] }, tracer: "rafttrace" });
     add(node, "appended", { term: 1, index: 40, last: 40 });
   }
   add(1, "hardstate", { term: 2, vote: 1 });
-  const append = { type: "MsgApp", log_term: 1, index: 40, entries: 0, commit: 0 };
+  const append = { type: "MsgApp", log_term: 1, index: 40, entries: 0, commit: 40 };
   for (const peer of [0, 2]) exchange(peer, { type: "MsgVote", log_term: 1, index: 40 }, { type: "MsgVoteResp" }, () => add(peer, "hardstate", { term: 2, vote: 1 }));
   for (const peer of [0, 2]) exchange(peer, append, { type: "MsgAppResp", index: 40 });
   add(1, "proposed", { term: 2, index: 41 });
@@ -193,7 +194,7 @@ test("a deviation: its source line, the messages around it and the logs", { skip
   for (const width of [1440, 820, 390]) {
     await page.setViewportSize({ width, height: 900 });
     await page.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-    const arrow = await page.locator(".lost .arrow.back").boundingBox(), lane = await page.locator(".names b").first().boundingBox();
+    const arrow = await page.locator(".lost .arrow.back").boundingBox(), lane = await page.locator("#deviation .names b").first().boundingBox();
     assert.ok(Math.abs(arrow.x - lane.x - lane.width / 2) < 2 && Math.abs(arrow.width - lane.width) < 2, `the arrow from node 1 to 0 at ${width} pixels`);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
   }
