@@ -265,6 +265,9 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 	column := f.page.positionColumn(list)
 	hasDecisive := slices.ContainsFunc(list, func(x screen.Evidence) bool { return x.IsDecisive })
 	switch {
+	case hasDecisive && s.IsOfDeviation && !s.IsOfLogs: // in a trace, the lines of a broken rule say more than the counts of H1 to H5
+		f.addProof(s.EvidenceTitle, list, column, rankFirstEvidence)
+		return
 	case hasDecisive && s.Label != screen.Unsafe:
 		f.addProof(s.EvidenceTitle, list, column, rankSecondEvidence)
 		return

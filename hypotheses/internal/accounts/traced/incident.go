@@ -96,9 +96,10 @@ func (r *run) listConcerned(x *suspect, tenure *recent.Tenure, lines recent.Line
 	return generic.Filter(followers, func(n model.NodeID) bool { return 2*len(lines.With(n).Received()) > len(lines.With(n).Sent()) })
 }
 
-// countExchange counts the messages between a leader and the followers of a finding, from its first line in that tenure on.
+// countExchange counts the messages between a leader and the followers of a finding, in that tenure and while the test waited.
+// A finding may quote only the last of its occurrences.
 func (r *run) countExchange(x *suspect, tenure *recent.Tenure) where.Exchange {
-	since, until := max(x.since, tenure.Start()), tenure.Lines.Last().At
+	since, until := max(min(x.since, r.log.End-r.findWait()), tenure.Start()), tenure.Lines.Last().At
 	lines := tenure.Lines.Since(since)
 	exchange := where.Exchange{Leader: r.NodeName(tenure.Leader), Followers: "followers",
 		Commit: model.Index(max(r.last.Logged(model.Index(max(r.log.CommitAt(until), 0))), 0))}
