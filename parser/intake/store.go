@@ -37,7 +37,7 @@ type frame struct {
 // compressFrame compresses and stores one frame.
 func (s *store) compressFrame(from int64, piece []byte) (frame, error) {
 	f := frame{from: from}
-	packed := s2.Encode(nil, piece)
+	packed := s2.EncodeSnappy(nil, piece)
 	f.len = len(packed)
 	s.mu.Lock()
 	defer s.mu.Unlock()

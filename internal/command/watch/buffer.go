@@ -53,7 +53,7 @@ func (t *logBuffer) add(data []byte) {
 func (t *logBuffer) compressBlock(end int) {
 	end = findNextSegment(t.rest[:end])
 	b := t.rest[:end]
-	packed := bytes.Clone(s2.Encode(nil, b)) // the encoder allocates for the worst case
+	packed := bytes.Clone(s2.EncodeSnappy(nil, b)) // the encoder allocates for the worst case
 	t.pieces = append(t.pieces, compressedBlock{packed, end, int64(bytes.Count(b, []byte{'\n'})), startsSegment(b)})
 	t.rest = append([]byte(nil), t.rest[end:]...)
 }

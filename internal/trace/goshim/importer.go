@@ -49,6 +49,7 @@ func newExportImporter(fset *token.FileSet, compiled map[string]*compiledPackage
 		}
 		defer f.Close()
 
+		//lint:ignore SA1019 Toolchains up to Go 1.27 write archives. The source importer reads the packages of newer ones.
 		data, err := gcexportdata.NewReader(bufio.NewReader(f))
 		if err != nil {
 			return nil, err
