@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -33,7 +34,31 @@ func findOldTerm(s *Symptom, n model.NodeID) *Finding {
 	if f := findKeptTerm(recent.FromLeader...)(s, n); f != nil {
 		return f
 	}
-	return findTermKeptByVoter(s, n)
+	return cmp.Or(findTermKeptByVoter(s, n), findCandidacyInHeardTerm(s, n))
+}
+
+// findCandidacyInHeardTerm finds a node that responds to a leader, and then votes for itself in that leader's term or an earlier one.
+// Only a trace of assignments orders the two: a vote request may be sent long after it was built.
+func findCandidacyInHeardTerm(s *Symptom, n model.NodeID) *Finding {
+	if !s.Facts.Has(stage.Assignments) {
+		return nil
+	}
+
+	run := s.Run(n)
+	for _, own := range run.Of(model.State).Where((*recent.Line).IsCandidacy) {
+		before := run.Before(own)
+		heard := before.Received(recent.FromLeader...).Where(func(l *recent.Line) bool { return l.Term >= own.Term })
+		if len(heard) == 0 {
+			continue
+		}
+
+		// A single response may be to an earlier request, while this one still waits for the lock.
+		if responses := before.After(heard[0]).With(heard[0].Peer).Sent(model.MsgAppResp); min(len(heard), len(responses)) >= repeated {
+			values := say.Values{"got.term": termAt(own, own.Term-1), "want.term": termOf(heard[0])}
+			return blame(heard[0], len(heard), values, mark(heard[0], "the higher term"), expect(own, "it had not adopted that term"))
+		}
+	}
+	return nil
 }
 
 // findTermKeptByVoter finds a node that refuses candidates without adopting their terms. The term of its reply may be set before it
