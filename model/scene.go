@@ -69,7 +69,7 @@ type SceneStep struct {
 	FollowsGap    bool   `json:"gap,omitempty"`         // steps are left out before it
 	IsOfClient    bool   `json:"client,omitempty"`      // it is an operation of a client of raftdiag stress
 
-	// Lines show the step, or why it is missing; each has its text if an output quotes it.
+	// Lines are the lines that show the step, or why it is missing; each has its text if an output quotes it.
 	Lines []Quote `json:"lines,omitzero"`
 
 	// State is how far the step got; only in the diagram of a write.

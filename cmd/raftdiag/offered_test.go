@@ -204,7 +204,7 @@ func TestOfferedLines(t *testing.T) {
 			}
 			lines = append(lines, line)
 		}
-		wanted = append(wanted, "raftdiag|timeline|"+strings.Replace(name, "-a", "./-a", 1)+".log")
+		wanted = append(wanted, "raftdiag|timeline|"+file)
 	}
 	runInShells(t, lines, func(shell string, calls []string) {
 		for _, want := range wanted {

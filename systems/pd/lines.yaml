@@ -53,7 +53,7 @@ dialects:
         sign: died
         raises: exited
         source: pkg/member/member.go v8.5.7
-        samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [member.go:346] ["marshal pd leader meet error"] [error="proto: required field not set"]', means: 'symptom Text:"proto: required field not set" Symptom:died corrupted What:server Condition:exited'}]
+        samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [member.go:346] ["marshal pd leader meet error"] [error="proto: required field not set"]', means: 'symptom Text:"proto: required field not set" Symptom:died unclear What:server Condition:exited'}]
       - text: run server failed
         sign: died
         what: start

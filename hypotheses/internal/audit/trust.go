@@ -50,7 +50,7 @@ func (r *run) surveyLogs() {
 	}
 
 	r.showsSnapshots = r.hasEachStep || r.logs(timeline.In, model.MsgSnap)
-	r.showsReceivedAppends = r.logs(timeline.In, model.MsgApp)
+	r.showsReceivedAppends = r.hasEachStep || r.logs(timeline.In, model.MsgApp)
 
 	hasRestarts := t.Life > 0 || slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return len(l.Incarnations) > 1 })
 	mayRestartInProcess := r.options.Test != model.NoTest || hasRestarts && shareFile(t.Lanes)

@@ -27,7 +27,7 @@ func TestAnalyzeArchive(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.HasPrefix(r.Screen, "DOWN") || !strings.HasPrefix(r.Redacted, "DOWN") || !strings.Contains(r.Page, `"state":"down"`) {
+	if !strings.HasPrefix(r.Screen, "DOWN") || !strings.HasPrefix(r.Redacted, "DOWN") || !strings.Contains(r.Page, `"label":"DOWN"`) {
 		t.Errorf("the outputs do not all say down:\n%s\n%s", r.Screen, r.Redacted)
 	}
 	if !strings.Contains(r.Screen, "10.67.") || strings.Contains(r.Redacted, "10.67.") {
