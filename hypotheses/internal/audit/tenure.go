@@ -77,7 +77,11 @@ func (n *node) openTenure(l *line) {
 		return
 	}
 
+	// Unless a role is logged, the timeline takes term 0 for a field that was never set.
 	ten := n.lane.TenureAt(l.at.I)
+	if ten == nil && term == 0 {
+		ten = &timeline.Tenure{Leader: n.id, Lane: n.lane, Begin: l.at.I, End: n.End}
+	}
 	if ten == nil || int64(ten.Term) != term {
 		return
 	}
