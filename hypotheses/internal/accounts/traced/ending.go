@@ -17,7 +17,7 @@ type Ending struct {
 	hasMajority bool       // without those
 	leading     []string   // the nodes that have not stepped down
 	heardIn     int64      // the highest term in which a node has just had responses from a majority
-	lastLed     int64      // the term of the newest tenure
+	lastLed     int64      // the term of the newest tenure, if a majority responds to its appends
 }
 
 func (r *run) ending() (end Ending) {
@@ -26,7 +26,7 @@ func (r *run) ending() (end Ending) {
 		end.committedIn = role.Term
 	}
 
-	if last := r.log.LastTenure(); last != nil {
+	if last := r.log.LastTenure(); last != nil && r.hasMajority(last.Lines.Received(model.MsgAppResp)) {
 		end.lastLed = last.Term
 	}
 

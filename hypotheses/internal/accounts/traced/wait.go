@@ -107,11 +107,17 @@ func (r *run) listBroken(kind testfail.Kind, steps rules.Steps) (found []*suspec
 	s.Steps, s.IsDown = steps, !r.servesClients()
 	for _, b := range r.judge.ListBroken(s) {
 		mayBeReader := b.Rule == rules.NoApply && r.testsService(kind) // a service that does not read its channel looks the same
-		if causesOf[kind].has(&b.Rule.Rule) && !mayBeReader && !b.Rule.IsOfAudit() && b.Rule != rules.Panic {
+		isUnproven := b.Rule == rules.NoHeartbeat && r.mayMissAppends()
+		if causesOf[kind].has(&b.Rule.Rule) && !mayBeReader && !isUnproven && !b.Rule.IsOfAudit() && b.Rule != rules.Panic {
 			found = append(found, r.fromRule(b, steps))
 		}
 	}
 	return found
+}
+
+// mayMissAppends reports whether an automatic tracer has found no handler of appends, and so may not know which calls those are.
+func (r *run) mayMissAppends() bool {
+	return len(r.tracer.Sites) > 0 && r.tracer.Sites[string(rules.AppendPart)] == nil && len(r.log.All.Sent(model.MsgApp)) == 0
 }
 
 // findStuckWrite returns a broken rule that blocks writes at the end of the trace, whatever the test observed, or nil.

@@ -78,7 +78,7 @@ func findIdleVoters(s *Symptom) *Finding {
 		areCandidates = areCandidates && isCampaign
 		if wait := run.Last().At - reset.At; wait < shortest {
 			shortest, silence = wait, say.Elapsed(reset.Proof, run.Last().Proof, wait.Truncate(time.Second))
-			found.Lines = []Mark{mark(reset, "its timer runs from here"), mark(run.Last(), "it still runs, and has not campaigned since")}
+			found.Lines = []Mark{mark(reset, "its timer runs from here"), mark(run.Last(), "it has run until here without a campaign")}
 		}
 	}
 	if found == nil {
