@@ -148,6 +148,7 @@ func (n *node) handleReady(rd raft.Ready) error {
 	}
 
 	for _, m := range rd.Messages {
+		n.log.Debug("created message", "raft", describe(m))
 		n.send(m)
 	}
 
@@ -197,9 +198,8 @@ func (n *node) receive(m raftpb.Message) {
 	n.log.Debug("received message", "raft", describe(m))
 
 	if !n.fault.dropsBeforeStep(m) {
-		if err := n.raft.Step(m); err != nil {
-			n.log.Warn("step failed", "peer", m.From, "error", err)
-		}
+		err := n.raft.Step(m)
+		n.log.Debug("stepped message", "raft", describe(m), "error", err)
 	}
 
 	if m.Type == raftpb.MsgAppResp && n.isLeader() {
