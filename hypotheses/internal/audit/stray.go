@@ -44,7 +44,8 @@ func (n *node) noteStrayWrite(l *line) {
 
 	// An automatic tracer logs only a write that the program has taken as the leader.
 	isCandidate := n.ownTerm >= n.term.value || len(n.timeline.Nodes) == 1
-	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !isCandidate && !l.leads() && n.lastTenure == nil {
+	mayHaveLed := isCandidate || l.leads() || n.lastTenure != nil
+	if n.options.Traced.Has(stage.Assignments) && l.index() != unknown && !mayHaveLed {
 		n.blameAs("{node} accepted write {index} without being the leader", followerAppends, l.at, term,
 			say.Values{"index": l.field(model.HasIndex)}, mark(l.at, "should be refused"))
 	}

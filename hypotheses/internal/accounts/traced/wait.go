@@ -108,7 +108,8 @@ func (r *run) listBroken(kind testfail.Kind, steps rules.Steps) (found []*suspec
 	for _, b := range r.judge.ListBroken(s) {
 		mayBeReader := b.Rule == rules.NoApply && r.testsService(kind) // a service that does not read its channel looks the same
 		isUnproven := b.Rule == rules.NoHeartbeat && r.mayMissAppends()
-		if causesOf[kind].has(&b.Rule.Rule) && !mayBeReader && !isUnproven && !b.Rule.IsOfAudit() && b.Rule != rules.Panic {
+		isListedElsewhere := b.Rule.IsOfAudit() || b.Rule == rules.Panic
+		if causesOf[kind].has(&b.Rule.Rule) && !mayBeReader && !isUnproven && !isListedElsewhere {
 			found = append(found, r.fromRule(b, steps))
 		}
 	}
