@@ -38,17 +38,7 @@ func (m *meter) showPipeStatus(ctx context.Context, q *analysis.Query, w window)
 	}
 	m.draws = false
 
-	line := &statusLine{w: m.w}
-	query := *q
-	diagnose := func(ctx context.Context, lines, head []byte) *model.Answer {
-		r := reportSoFar(ctx, query, w, lines, head)
-		if r == nil || ctx.Err() != nil { // it may have read only some of the lines
-			return nil
-		}
-		line.observe(r, head != nil)
-		return r.Answer
-	}
-	monitor := pipestatus.Start(ctx, q.Stdin, diagnose, line.show, line.hide)
+	monitor := pipestatus.Start(ctx, q.Stdin, &statusLine{w: m.w, query: *q, window: w})
 	q.Stdin, m.stopStatus = monitor, monitor.Stop
 }
 
@@ -62,13 +52,14 @@ func isRegularFile(r io.Reader) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// reportSoFar returns what analyze would report if the pipe ended after lines, or nil. head is as for a pipestatus.Diagnoser.
-func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []byte) *model.Report {
+// Diagnose returns what analyze would report if the pipe ended after lines, or nil.
+func (l *statusLine) Diagnose(ctx context.Context, lines, head []byte) *model.Report {
 	// Without its start, the output of several tests would be read as the log of one cluster.
 	if head != nil && (gotest.Begins(head) || gotest.IsPreamble(head)) {
 		return nil
 	}
 
+	q := l.query
 	q.Stdin, q.Jobs, q.Progress = bytes.NewReader(lines), 1, nil
 	q.Complete = false // more lines may follow
 	if q.Redactor != nil {
@@ -79,7 +70,7 @@ func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []
 	if r == nil || r.Verdict == nil {
 		return nil
 	}
-	if since, until, err := w.resolve(end(r.Inputs)); err == nil {
+	if since, until, err := l.window.resolve(end(r.Inputs)); err == nil {
 		hypotheses.Between(r, since, until)
 	}
 
@@ -114,9 +105,11 @@ func diagnosePiped(ctx context.Context, q analysis.Query) *model.Report {
 	return r
 }
 
-// A statusLine is the last line of a terminal, which is drawn again in place.
+// A statusLine is the last line of a terminal, which is drawn again in place. It is a pipestatus.Viewer.
 type statusLine struct {
 	w       io.Writer
+	query   analysis.Query
+	window  window
 	isShown bool
 
 	mu        sync.Mutex // guards the fields below, which the diagnosis sets
@@ -124,15 +117,17 @@ type statusLine struct {
 	announcer watch.Announcer
 }
 
-// observe takes the newest report. isPartial says that it lacks the oldest lines.
-func (l *statusLine) observe(r *model.Report, isPartial bool) {
+// Observe takes the newest report. isPartial says that it lacks the oldest lines.
+func (l *statusLine) Observe(r *model.Report, isPartial bool, seen time.Time) (hasPending bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.report = r
-	l.announcer.Observe(r, isPartial, time.Now())
+	l.announcer.Observe(r, isPartial, seen)
+	return l.announcer.HasPending()
 }
 
-func (l *statusLine) show(s pipestatus.Status) {
+// Show prints the changes that are due, and draws the line.
+func (l *statusLine) Show(s pipestatus.Status) {
 	if f, ok := l.w.(*os.File); ok && stream.IsBackground(f) {
 		return // the line belongs to the shell's prompt
 	}
@@ -152,7 +147,8 @@ func (l *statusLine) show(s pipestatus.Status) {
 	l.isShown = true
 }
 
-func (l *statusLine) hide() {
+// Hide erases the line.
+func (l *statusLine) Hide() {
 	if l.isShown {
 		fmt.Fprint(l.w, "\r\x1b[K")
 	}

@@ -53,7 +53,7 @@ func TestStatusLine(t *testing.T) {
 		var b strings.Builder
 		line := &statusLine{w: &b, report: r}
 		line.announcer.Observe(r, false, time.Now().Add(-time.Minute))
-		line.show(pipestatus.Status{Answer: r.Answer, Quiet: quiet})
+		line.Show(pipestatus.Status{Answer: r.Answer, Quiet: quiet})
 		return b.String()
 	}
 
@@ -82,7 +82,7 @@ func TestAnswerSoFar(t *testing.T) {
 	}
 
 	answerSoFar := func(ctx context.Context, q analysis.Query, w window, lines, head []byte) *model.Answer {
-		if r := reportSoFar(ctx, q, w, lines, head); r != nil {
+		if r := (&statusLine{query: q, window: w}).Diagnose(ctx, lines, head); r != nil {
 			return r.Answer
 		}
 		return nil

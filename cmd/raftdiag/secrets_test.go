@@ -244,7 +244,8 @@ var verdictField = regexp.MustCompile(`(?m)^  "verdict": .*`)
 
 // searchEvidence also checks that the masked lines give the same verdict.
 func searchEvidence(t *testing.T, f *plantedFolder) {
-	piped := reportSoFar(t.Context(), analysis.Query{Inputs: []string{"-"}}, window{}, []byte(f.log), nil)
+	status := &statusLine{query: analysis.Query{Inputs: []string{"-"}}}
+	piped := status.Diagnose(t.Context(), []byte(f.log), nil)
 	if piped != nil && piped.Answer != nil {
 		checkMasked(t, "the status of a pipe", fmt.Sprint(piped.Answer.Headline))
 	}

@@ -55,13 +55,13 @@ func TestPipeStatusReplacesMeter(t *testing.T) {
 func TestStatusLineIsErased(t *testing.T) {
 	var b strings.Builder
 	line := &statusLine{w: &b}
-	line.hide()
+	line.Hide()
 	if b.Len() > 0 {
 		t.Errorf("before any status: %q", b.String())
 	}
 
-	line.show(pipestatus.Status{})
-	line.hide()
+	line.Show(pipestatus.Status{})
+	line.Hide()
 	if !strings.HasSuffix(b.String(), eraseLine) {
 		t.Errorf("after a status: %q", b.String())
 	}

@@ -9,6 +9,7 @@
 //	logcheck        check: one named rule for each mistake in a program's logging
 //	lookup          explain and the site: the meaning of one line, error message or state
 //	mcpserver       mcp: the server for the Model Context Protocol
+//	pace            when watch and a pipe diagnose their growing logs again
 //	pipestatus      the current state of a cluster, while its logs are still being piped in
 //	steps           scan, judge and merge: the diagnosis in parts, for several machines
 //	stress          stress: runs a cluster, and stages failures while clients write to it

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/internal/command/pace"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -25,15 +26,26 @@ type Status struct {
 	Quiet time.Duration // since the last of them, or since the start
 }
 
-// A Diagnoser returns the answer for whole lines, or nil. If earlier lines were dropped, head has the first bytes of the
-// stream. Otherwise it is nil.
-type Diagnoser func(ctx context.Context, lines, head []byte) *model.Answer
+// A Viewer diagnoses the lines of a pipe, and shows the results. Show may run concurrently with Diagnose and Observe.
+type Viewer interface {
+	// Diagnose returns the report on whole lines, or nil. If the stream has earlier lines, head has its first bytes. Otherwise it is nil.
+	Diagnose(ctx context.Context, lines, head []byte) *model.Report
+
+	// Observe takes each report on all the held lines, which have shown its findings since seen. It reports whether a change
+	// waits for the next such report.
+	Observe(r *model.Report, isPartial bool, seen time.Time) (hasPending bool)
+
+	// Show is called a few times a second, and Hide once after that.
+	Show(Status)
+	Hide()
+}
 
 // A Monitor is a reader that watches what passes through it.
 type Monitor struct {
-	in     io.Reader
-	cancel context.CancelFunc
-	done   sync.WaitGroup
+	in      io.Reader
+	measure func() func() pace.Cost
+	cancel  context.CancelFunc
+	done    sync.WaitGroup
 
 	mu      sync.Mutex // guards the fields below
 	tail    tail
@@ -54,10 +66,13 @@ const (
 	showEvery  = 250 * time.Millisecond
 )
 
-// Start returns a monitor that reads from in. It calls show a few times a second until in ends, ctx ends or Stop is called, and
-// then calls hide once.
-func Start(ctx context.Context, in io.Reader, diagnose Diagnoser, show func(Status), hide func()) *Monitor {
-	m := &Monitor{in: in, tail: tail{limit: Hold}, arrived: time.Now()}
+// Start returns a monitor that reads from in. It uses v until in ends, ctx ends or Stop is called.
+func Start(ctx context.Context, in io.Reader, v Viewer) *Monitor {
+	return start(ctx, in, v, pace.Measure)
+}
+
+func start(ctx context.Context, in io.Reader, v Viewer, measure func() func() pace.Cost) *Monitor {
+	m := &Monitor{in: in, measure: measure, tail: tail{limit: Hold}, arrived: time.Now()}
 
 	// The diagnosis must not see the cause of ctx's end, or it would treat an interrupt as its own.
 	running, cancel := context.WithCancel(context.Background())
@@ -67,15 +82,15 @@ func Start(ctx context.Context, in io.Reader, diagnose Diagnoser, show func(Stat
 	m.done.Go(func() {
 		defer abort.ExitOnPanic()
 		defer release()
-		defer hide()
+		defer v.Hide()
 
 		for wait := firstShown; sleep(running, wait); wait = showEvery {
-			show(m.status())
+			v.Show(m.status())
 		}
 	})
 	m.done.Go(func() {
 		defer abort.ExitOnPanic()
-		m.keepDiagnosing(running, diagnose)
+		m.keepDiagnosing(running, v)
 	})
 	return m
 }
@@ -96,7 +111,7 @@ func (m *Monitor) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Stop ends the monitoring, and waits until hide has returned and no diagnosis runs.
+// Stop ends the monitoring, and waits until Hide has returned and no diagnosis runs.
 func (m *Monitor) Stop() {
 	m.cancel()
 	m.done.Wait()
@@ -113,58 +128,72 @@ func (m *Monitor) status() Status {
 	return s
 }
 
-// keepDiagnosing diagnoses the tail whenever it has changed and a diagnosis is due, until ctx ends.
-func (m *Monitor) keepDiagnosing(ctx context.Context, diagnose Diagnoser) {
-	var took time.Duration // of the last diagnosis
-	var diagnosed int64
+const (
+	checkEvery = 250 * time.Millisecond
+
+	// A pipe with so many bytes a second is a file being copied: its reader needs the processors, and its present state is soon outdated.
+	fastPipe      = Hold / 4
+	fastPipePause = time.Minute
+)
+
+// keepDiagnosing diagnoses or previews the tail whenever it has changed and that is due, until ctx ends.
+func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
+	var schedule pace.Schedule
+	var diagnosed, previewed int64 // the bytes read by then
 	ended, checked := time.Now(), time.Now()
 
 	for before := int64(0); sleep(ctx, checkEvery); {
-		total := m.status().Bytes
-		rate := float64(total-before) / time.Since(checked).Seconds() // a busy machine checks late
-		isDue := total > diagnosed && time.Since(ended) >= pauseAfter(took, rate)
-		before, checked = total, time.Now()
-		if !isDue {
-			continue
-		}
+		total, now := m.status().Bytes, time.Now()
+		rate := float64(total-before) / now.Sub(checked).Seconds() // a busy machine checks late
+		before, checked = total, now
 
-		m.mu.Lock()
-		lines := m.tail.copyLines()
-		d := diagnosis{isPartial: m.tail.isPartial(), bytes: m.tail.total, at: time.Now()}
-		var head []byte
-		if d.isPartial {
-			head = m.tail.head
+		isFast := rate >= fastPipe
+		switch {
+		case isFast && now.Sub(ended) < fastPipePause:
+		case total > diagnosed && schedule.IsDiagnosisDue(now):
+			m.diagnose(ctx, v, &schedule)
+			diagnosed, previewed, ended = total, total, time.Now()
+		case total > previewed && schedule.IsPreviewDue(now):
+			m.preview(ctx, v, &schedule)
+			previewed = total
 		}
-		m.mu.Unlock()
-
-		d.answer = diagnose(ctx, lines, head)
-		if ctx.Err() != nil {
-			return // it may have read only some of the lines
-		}
-
-		m.mu.Lock()
-		m.latest = d
-		m.mu.Unlock()
-		diagnosed, took, ended = d.bytes, time.Since(d.at), time.Now()
 	}
 }
 
-const checkEvery = 500 * time.Millisecond
+// diagnose makes the answer that the status shows.
+func (m *Monitor) diagnose(ctx context.Context, v Viewer, schedule *pace.Schedule) {
+	cost := m.measure()
+	m.mu.Lock()
+	lines, head := m.tail.copyLines(Hold)
+	d := diagnosis{isPartial: head != nil, bytes: m.tail.total, at: time.Now()}
+	m.mu.Unlock()
 
-// longestPause limits the lag of the state of a live cluster. On a busy machine, a diagnosis mostly waits for a processor, and its
-// duration says little about its cost.
-const longestPause = 2 * time.Second
-
-// pauseAfter returns how long to wait after a diagnosis that took so long, given the bytes per second since the last check.
-//
-// A live cluster may use a fifth of a core, as in watch, as long as that keeps the state current. A faster pipe is a file being
-// copied: its reader needs the processors, and its present state is soon outdated.
-func pauseAfter(took time.Duration, rate float64) time.Duration {
-	const fastPipe = 1 << 20
-	if rate >= fastPipe {
-		return max(time.Minute, 50*took)
+	r := v.Diagnose(ctx, lines, head)
+	if ctx.Err() != nil {
+		return // it may have read only some of the lines
 	}
-	return min(4*took, longestPause)
+
+	now := time.Now()
+	mayPreview := false
+	if r != nil {
+		d.answer = r.Answer
+		mayPreview = !v.Observe(r, d.isPartial, schedule.FirstSeen(now))
+	}
+	schedule.NoteDiagnosis(r, cost(), mayPreview, now)
+
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.latest = d
+}
+
+func (m *Monitor) preview(ctx context.Context, v Viewer, schedule *pace.Schedule) {
+	cost := m.measure()
+	m.mu.Lock()
+	lines, head := m.tail.copyLines(len(m.tail.ring) / pace.PreviewShare)
+	m.mu.Unlock()
+
+	r := v.Diagnose(ctx, lines, head)
+	schedule.NotePreview(r, cost(), time.Now())
 }
 
 // sleep waits for d, and reports whether ctx is still running.

@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/command/pace"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -30,13 +31,17 @@ func TestTail(t *testing.T) {
 		ring.write(data)
 		all = append(all, data...)
 
+		size := random.IntN(2 * limit)
 		want := all
-		if len(all) > limit {
-			_, want, _ = bytes.Cut(all[len(all)-limit:], []byte("\n"))
+		isPartial := len(all) > min(size, limit)
+		if isPartial {
+			_, want, _ = bytes.Cut(all[len(all)-min(size, limit):], []byte("\n"))
 		}
 		want = want[:bytes.LastIndexByte(want, '\n')+1]
-		if got := ring.copyLines(); !bytes.Equal(got, want) || len(ring.ring) > limit {
-			t.Fatalf("after %d bytes: got %q of %d held, want %q", len(all), got, len(ring.ring), want)
+
+		got, head := ring.copyLines(size)
+		if !bytes.Equal(got, want) || len(ring.ring) > limit || isPartial != (head != nil) || !bytes.HasPrefix(all, head) {
+			t.Fatalf("%d of %d bytes: got %q of %d held, want %q", size, len(all), got, len(ring.ring), want)
 		}
 	}
 }
@@ -44,8 +49,8 @@ func TestTail(t *testing.T) {
 // A rig is a monitored pipe whose diagnosis has the lines as its headline.
 type rig struct {
 	*Monitor
-	pipe      *io.PipeWriter
-	diagnoses atomic.Int64
+	pipe                     *io.PipeWriter
+	diagnoses, fullDiagnoses atomic.Int64
 
 	mu     sync.Mutex
 	status *Status // nil while hidden
@@ -53,20 +58,44 @@ type rig struct {
 	read   chan struct{} // closed when copied is complete
 }
 
+// fullCost is the simulated time that a diagnosis of a full buffer takes.
+const fullCost = time.Second
+
+// measureOnClock takes all the time of some work as its CPU time.
+func measureOnClock() func() pace.Cost {
+	began := time.Now()
+	return func() pace.Cost { return pace.Cost{At: began, Took: time.Since(began), CPU: time.Since(began)} }
+}
+
+// Diagnose gives DOWN if the last line says so.
+func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
+	r.diagnoses.Add(1)
+	time.Sleep(fullCost * time.Duration(len(lines)) / Hold)
+	if len(lines) > Hold/2 {
+		r.fullDiagnoses.Add(1)
+	}
+
+	a := &model.Answer{State: model.Impaired, Headline: string(lines)}
+	if bytes.HasSuffix(lines, []byte("down\n")) {
+		a.State = model.Down
+	}
+	return &model.Report{Answer: a}
+}
+
+func (r *rig) Observe(*model.Report, bool, time.Time) bool { return false }
+func (r *rig) Show(s Status)                               { r.set(&s) }
+func (r *rig) Hide()                                       { r.set(nil) }
+
+func (r *rig) set(s *Status) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.status = s
+}
+
 func newRig(ctx context.Context) *rig {
 	in, out := io.Pipe()
 	r := &rig{pipe: out, read: make(chan struct{})}
-	set := func(s *Status) {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.status = s
-	}
-	diagnose := func(_ context.Context, lines, _ []byte) *model.Answer {
-		r.diagnoses.Add(1)
-		return &model.Answer{Headline: string(lines)}
-	}
-
-	r.Monitor = Start(ctx, in, diagnose, func(s Status) { set(&s) }, func() { set(nil) })
+	r.Monitor = start(ctx, in, r, measureOnClock)
 	go func() {
 		defer close(r.read)
 		_, _ = io.Copy(&r.copied, r)
@@ -118,7 +147,7 @@ func TestFastPipeIsRarelyDiagnosed(t *testing.T) {
 
 		block := strings.Repeat("x", 1<<20) + "\n"
 		for range 40 {
-			r.after(block, 300*time.Millisecond)
+			r.after(block, 100*time.Millisecond)
 		}
 		if n := r.diagnoses.Load(); n != 0 {
 			t.Errorf("%d diagnoses while the pipe was fast", n)
@@ -126,6 +155,36 @@ func TestFastPipeIsRarelyDiagnosed(t *testing.T) {
 
 		if s := r.after("", 2*time.Second); !s.IsPartial || len(s.Answer.Headline) > Hold {
 			t.Errorf("the backlog was diagnosed as a whole")
+		}
+	})
+}
+
+// While a live cluster stays as it is, its full buffer is seldom diagnosed. A change is still shown soon, also at a high rate of lines.
+func TestPreviewsShowChangeOfLiveCluster(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t.Context())
+		defer r.close()
+
+		const tick = 100 * time.Millisecond
+		writeFor := func(d time.Duration, line string) (s *Status) {
+			for range d / tick {
+				s = r.after(strings.Repeat("x", 150_000)+line, tick)
+			}
+			return s
+		}
+
+		writeFor(20*time.Second, "up\n")
+		before := r.fullDiagnoses.Load()
+		writeFor(time.Minute, "up\n")
+		if n := r.fullDiagnoses.Load() - before; n < 4 || n > 5 {
+			t.Errorf("%d diagnoses of the whole buffer in a minute", n)
+		}
+
+		for n := r.fullDiagnoses.Load(); r.fullDiagnoses.Load() == n; { // until a long pause has just begun
+			writeFor(tick, "up\n")
+		}
+		if s := writeFor(3*fullCost, "down\n"); s.Answer.State != model.Down {
+			t.Errorf("the state is still %s", s.Answer.State)
 		}
 	})
 }
@@ -144,13 +203,4 @@ func TestInterruptHidesTheStatus(t *testing.T) {
 			t.Errorf("%+v is still shown", s)
 		}
 	})
-}
-
-// A diagnosis that had to wait for a processor does not put off the next one by a multiple of that wait.
-func TestPauseOfLiveClusterIsLimited(t *testing.T) {
-	for took, want := range map[time.Duration]time.Duration{100 * time.Millisecond: 400 * time.Millisecond, 6 * time.Second: longestPause} {
-		if got := pauseAfter(took, 50_000); got != want {
-			t.Errorf("after %v: a pause of %v, want %v", took, got, want)
-		}
-	}
 }

@@ -31,19 +31,16 @@ func (t *tail) write(data []byte) {
 	}
 }
 
-// isPartial reports whether older bytes were dropped.
-func (t *tail) isPartial() bool { return t.total > int64(t.limit) }
+// copyLines returns a copy of the whole lines among the newest size bytes. If the stream has earlier ones, head is its start.
+func (t *tail) copyLines(size int) (lines, head []byte) {
+	size = min(size, len(t.ring))
+	start := int((t.total - int64(size)) % int64(t.limit))
+	end := min(start+size, len(t.ring))
+	text := bytes.Join([][]byte{t.ring[start:end], t.ring[:size-(end-start)]}, nil)
 
-// copyLines returns a copy of the whole lines.
-func (t *tail) copyLines() []byte {
-	oldest := 0
-	if t.isPartial() {
-		oldest = int(t.total % int64(t.limit))
-	}
-
-	text := bytes.Join([][]byte{t.ring[oldest:], t.ring[:oldest]}, nil)
-	if t.isPartial() {
+	if t.total > int64(size) {
 		_, text, _ = bytes.Cut(text, []byte("\n"))
+		head = t.head
 	}
-	return text[:bytes.LastIndexByte(text, '\n')+1]
+	return text[:bytes.LastIndexByte(text, '\n')+1], head
 }

@@ -12,11 +12,15 @@ import (
 // logs itself. The zero value is ready to use.
 type Announcer struct{ incidents incidentTracker }
 
-// Observe takes the newest report. isPartial says that the oldest lines of its logs have been dropped.
-func (a *Announcer) Observe(r *model.Report, isPartial bool, now time.Time) {
-	a.incidents.observeRisks(listRisks(r), now)
-	a.incidents.observeReport(r, isPartial, 0, now)
+// Observe takes the newest report. isPartial says that the oldest lines of its logs have been dropped. seen is since when the logs
+// have shown its findings.
+func (a *Announcer) Observe(r *model.Report, isPartial bool, seen time.Time) {
+	a.incidents.observeRisks(listRisks(r), seen)
+	a.incidents.observeReport(r, isPartial, 0, seen)
 }
+
+// HasPending reports whether a change waits for its announcement, which a further report may confirm or withdraw.
+func (a *Announcer) HasPending() bool { return a.incidents.hasPending() }
 
 // Changes returns what is due to be announced, each change once. Time alone makes some due.
 func (a *Announcer) Changes(now time.Time) []Change { return a.incidents.takeChanges(now, false) }

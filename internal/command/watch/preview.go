@@ -3,36 +3,13 @@ package watch
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/internal/command/pace"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// A preview is a diagnosis of the newest lines alone. It is never shown: it only decides when the whole buffer is diagnosed.
-
-// previewShare is the part of each log that a preview reads, as a divisor.
-const previewShare = 16
-
-// An outline is what a report says about the end of its logs, without any count or time. It is zero for an all-clear.
-type outline struct {
-	state               model.AnswerState
-	group, point, nodes string
-}
-
-func outlineOf(r *model.Report) outline {
-	if r == nil || r.Answer == nil || isAllClear(r) {
-		return outline{}
-	}
-
-	a := r.Answer
-	o := outline{state: a.State, group: a.Group, nodes: strings.Join(a.Nodes, " ")}
-	if a.FailurePoint != nil {
-		o.point = *a.FailurePoint
-	}
-	return o
-}
+// Package pace says what a preview is.
 
 // canPreview reports whether the newest lines can be read alone. A trace needs the start of its segment, and a compressed log its own.
 func (f *fileSet) canPreview() bool {
@@ -57,7 +34,7 @@ func (f *fileSet) newestLines() []parser.Held {
 		if p.whole || !f.isNewest(p) {
 			return nil
 		}
-		return p.tail(sizes[p.log] / previewShare)
+		return p.tail(sizes[p.log] / pace.PreviewShare)
 	})
 }
 

@@ -1,7 +1,6 @@
 package watch
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -11,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/internal/command/pace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
@@ -39,11 +39,9 @@ type diagnosis struct {
 	Report  *model.Report
 	Picture *picture.Model // nil unless Options ask for it
 	Err     error          // why there is no report, or no verdict in it
-	At      time.Time      // when it was made
-	Took    time.Duration
-	Held    int64 // bytes of buffered text
+	Held    int64          // bytes of buffered text
 
-	cost  time.Duration // Took, without the time that it waited for a CPU
+	pace.Cost
 	quiet time.Duration // for how long no line had arrived; see quiet.go
 
 	isPreview  bool        // see preview.go
@@ -70,7 +68,7 @@ type watcher struct {
 	look         *diagnosis
 	dirty        bool // lines have arrived since the newest diagnosis
 	isPreviewed  bool // none has since the newest preview
-	schedule     schedule
+	schedule     pace.Schedule
 	silence      silenceDetector
 	healthySince time.Time // since when no incident is open; zero if one is
 	wasStable    bool      // as reported in the newest update
@@ -113,7 +111,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 		case l := <-looks:
 			busy = false
 			if l.isPreview {
-				w.schedule.notePreview(l, time.Now())
+				w.schedule.NotePreview(l.Report, l.Cost, time.Now())
 			} else if !show(w.updateAfter(l, time.Now())) {
 				return w.finalUpdate(false)
 			}
@@ -172,12 +170,12 @@ func (w *watcher) startDue(ctx context.Context, now time.Time, looks chan<- *dia
 // takeDue returns the diagnosis or the preview that is due, or nil. It has the lines as they are now, and may run concurrently.
 func (w *watcher) takeDue(ctx context.Context, now time.Time) func() *diagnosis {
 	switch {
-	case w.schedule.isDiagnosisDue(now) && w.needsDiagnosis(now):
+	case w.schedule.IsDiagnosisDue(now) && w.needsDiagnosis(now):
 		w.dirty, w.isPreviewed = false, true
 		held, quiet := w.snapshot(ctx), w.quietAt(now)
 		return func() *diagnosis { return w.runDiagnosis(ctx, held, quiet) }
 
-	case w.schedule.isPreviewDue(now) && !w.isPreviewed:
+	case w.schedule.IsPreviewDue(now) && !w.isPreviewed:
 		w.isPreviewed = true
 		held := w.files.newestLines()
 		return func() *diagnosis { return w.runPreview(ctx, held) }
@@ -261,7 +259,9 @@ func (w *watcher) isStable(now time.Time) bool {
 
 func (w *watcher) recordDiagnosis(l *diagnosis, now time.Time) {
 	// A change that waits for its announcement needs the whole buffer to confirm or withdraw it.
-	defer func() { w.schedule.noteDiagnosis(l, w.files.canPreview() && !w.incidents.hasPending(), now) }()
+	defer func() {
+		w.schedule.NoteDiagnosis(l.Report, l.Cost, w.files.canPreview() && !w.incidents.hasPending(), now)
+	}()
 
 	if errors.Is(l.Err, context.Canceled) {
 		w.dirty = true
@@ -278,7 +278,7 @@ func (w *watcher) recordDiagnosis(l *diagnosis, now time.Time) {
 		return
 	}
 
-	seen := w.schedule.firstSeen(now)
+	seen := w.schedule.FirstSeen(now)
 	if isFresh && l.risks != nil {
 		w.incidents.observeRisks(*l.risks, seen)
 	}
@@ -344,12 +344,9 @@ func (w *watcher) optionsFor(held []parser.Held) diagnose.Options {
 	return diagnose.Options{Groups: w.Groups, Patience: w.Patience, Allowed: w.Allowed, Formats: w.Formats, Held: held, Workers: 1}
 }
 
-// beginDiagnosis returns an empty diagnosis, and the function that sets its duration and its cost.
+// beginDiagnosis returns an empty diagnosis, and the function that sets its cost.
 func beginDiagnosis() (l *diagnosis, finish func()) {
-	l = &diagnosis{At: time.Now()}
-	usedBefore := cpuTime()
-	return l, func() {
-		l.Took = time.Since(l.At)
-		l.cost = min(l.Took, cmp.Or(cpuTime()-usedBefore, l.Took))
-	}
+	l = &diagnosis{}
+	cost := pace.Measure()
+	return l, func() { l.Cost = cost() }
 }

@@ -63,7 +63,7 @@ var stacks = map[string]stack{
 		{"internal/input/testfail", "internal/input/journal"},
 		{"internal/base/process/interrupt", "internal/base/process/spool", "internal/catalog/tested", "internal/input/testrecord"},
 		{"internal/catalog/mistakes", "internal/input/stacks",
-			"internal/trace/calltrace", "internal/command/pipestatus", "cluster"},
+			"internal/trace/calltrace", "cluster"},
 		{"report/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/trace/inject"},
@@ -71,8 +71,8 @@ var stacks = map[string]stack{
 		{"parser", "timeline", "internal/input/datadir", "internal/input/gotest", "hypotheses/answer", "internal/lab",
 			"internal/trace/instrument", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
-		{"hypotheses/remedies", "report/screen", "hypotheses/answer/latency", "hypotheses/answer/inpod"},
-		{"hypotheses", "internal/command/collect"},
+		{"hypotheses/remedies", "report/screen", "hypotheses/answer/latency", "hypotheses/answer/inpod", "internal/command/pace"},
+		{"hypotheses", "internal/command/collect", "internal/command/pipestatus"},
 		// Output.
 		{"report/chart"},
 		{"report"},
