@@ -58,33 +58,26 @@ type Call struct {
 	Pos      model.Position
 	Site     *model.Location // may be nil
 
-	Op           Op
-	Method       string // empty if it is named like Op
-	Error, Panic string
-	State        *State // afterwards; nil for an access to a Ready, and after a panic
-	Conf         *Conf  // afterwards, if the call may change it
-	Boot         *Boot  // of New
-	Message      *Message
-	Polls        uint64
-	Peer         model.NodeID
-	HasFailed    bool
-	IsPanicking  bool
-	IsOutlived   bool // of Drop: a peer ran for another election timeout, so the whole cluster was not shutting down
+	Op          Op
+	Method      string // empty if it is named like Op
+	State       *State // afterwards; nil for an access to a Ready, and after a panic
+	Conf        *Conf  // afterwards, if the call may change it
+	Boot        *Boot  // of New
+	Message     *Message
+	Polls       uint64
+	Peer        model.NodeID
+	HasFailed   bool
+	IsPanicking bool
+	IsOutlived  bool // of Drop: a peer ran for another election timeout, so the whole cluster was not shutting down
+	IsPartial   bool // of Overdue: see Stacks
+	IsPolling   bool // of Overdue: the goroutine still asks for work
 
 	// IsCheckpoint is set if the line only repeats an earlier call that the trace lacks, with the state of a later time.
 	IsCheckpoint bool
 
-	Number  uint64 // of the Ready
-	IsLight bool   // the access is to the work that advancing that Ready returned
+	IsLight bool   // the access is to the work that advancing the Ready returned
+	Number  uint64 // of that Ready
 	Part    Part
-
-	Messages, PersistedMessages []Message
-	Entries, Committed          []Entry
-	ReadStates                  []model.Index
-	HardState                   *HardState
-	Snapshot                    *Snapshot
-	First                       model.Index
-	Progress                    []model.Progress
 
 	// What Storage held of the Ready with the number StoredFor. Each may be nil.
 	StoredFor       uint64
@@ -92,14 +85,10 @@ type Call struct {
 	StoredHardState *HardState
 	StoredConf      *Conf
 
-	Details
-
-	// Of Overdue.
-	Waited    time.Duration
-	Goroutine int    // that does the work; 0 if unknown
-	Stacks    string // of all goroutines, unless IsPartial
-	IsPartial bool
-	IsPolling bool // the goroutine still asks for work
+	// These are never nil. Most calls have none of their fields, and then share an empty value, which halves the size of a call.
+	*Work
+	*Details
+	*Trouble
 
 	process       *process
 	segment       *segment
@@ -112,6 +101,28 @@ type Call struct {
 	state         State       // to which State points, which saves an allocation
 	record        *Record     // nil unless the line is a well-formed one
 	raw           string      // its JSON, if the trace keeps that
+	room          *room       // nil unless it is borrowed
+}
+
+// Work is what a Ready, or advancing one, asks the program to do.
+type Work struct {
+	Messages, PersistedMessages []Message
+	Entries, Committed          []Entry
+	ReadStates                  []model.Index
+	HardState                   *HardState
+	Snapshot                    *Snapshot
+	First                       model.Index
+	Progress                    []model.Progress
+}
+
+// Trouble says how a call has failed, or is overdue.
+type Trouble struct {
+	Error, Panic string
+
+	// Of Overdue.
+	Waited    time.Duration
+	Goroutine int    // that does the work; 0 if unknown
+	Stacks    string // of all goroutines, unless IsPartial
 }
 
 // MessagesOf returns the messages in one part of the work that c returned.

@@ -119,7 +119,7 @@ func (t *Trace) boundByRestarts() (sameClock, inOrder []bound) {
 }
 
 func (t *Trace) findFirstID(p *process) model.NodeID {
-	for r := t.newCursor(p); r.advance(); {
+	for r := t.newCursor(p, borrowed); r.advance(); {
 		if r.call.node != 0 {
 			return r.call.node
 		}

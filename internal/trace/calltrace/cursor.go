@@ -12,7 +12,9 @@ type cursor struct {
 	call    *Call   // the current one
 	ordinal uint64  // counts the calls up to it
 	ahead   []*Call // read, and after call
-	spare   *Call   // to be overwritten; may be nil
+	life    lifetime
+	spare   *Call // a borrowed one, to be overwritten; may be nil
+	room    room  // for an owned one
 
 	spool    *spool
 	segment  *segment
@@ -24,12 +26,16 @@ type cursor struct {
 	lastTime model.Stamp
 }
 
-func (t *Trace) newCursor(p *process) *cursor {
-	return &cursor{process: p, spool: &t.spool, later: p.segments, unpacker: unpacker{dictionary: &t.dictionary}}
+func (t *Trace) newCursor(p *process, life lifetime) *cursor {
+	return &cursor{process: p, life: life, spool: &t.spool, later: p.segments, unpacker: unpacker{dictionary: &t.dictionary}}
 }
 
 // advance moves to the next call, and reports whether there is one.
 func (r *cursor) advance() bool {
+	if r.life == borrowed && r.call != nil && r.call.Op != New {
+		r.spare = r.call
+	}
+
 	if r.process.mostLate > 0 {
 		r.call = r.readReordered()
 	} else {
@@ -90,15 +96,29 @@ func (r *cursor) openSegment() {
 	}
 }
 
-func (r *cursor) unpack() *Call {
-	c := r.spare
-	if c == nil {
-		c = &Call{}
-	} else {
-		*c = Call{}
-		r.spare = nil
+// newCall returns an empty call, and gives the unpacker the room for its parts.
+func (r *cursor) newCall() *Call {
+	if r.life == owned {
+		r.room = room{}
+		r.unpacker.room = &r.room
+		return &Call{}
 	}
 
+	c := r.spare
+	if c == nil {
+		c = &Call{room: &room{}}
+	}
+	r.spare = nil
+	r.unpacker.room = c.room
+	c.room.vacate()
+
+	*c = Call{}
+	c.room = r.unpacker.room
+	return c
+}
+
+func (r *cursor) unpack() *Call {
+	c := r.newCall()
 	r.unpacker.call(c, r.lastTime)
 	r.lastTime = c.Time
 	r.lastLine++

@@ -15,6 +15,9 @@ type decoder struct {
 
 	// These hold the parts of the last call.
 	call       Call
+	work       Work
+	details    Details
+	trouble    Trouble
 	boot       Boot
 	hardState  HardState
 	message    Message
@@ -29,7 +32,9 @@ type decoder struct {
 // The call and its parts are valid until the next decode.
 func (d *decoder) decode(text string) *Call {
 	d.scanner = scanner{text: text}
+	d.work, d.details, d.trouble = Work{}, Details{}, Trouble{}
 	d.call = Call{}
+	d.call.Work, d.call.Details, d.call.Trouble = &d.work, &d.details, &d.trouble
 	d.boot = Boot{}
 	d.started = 0
 	d.recordText = recordText{}

@@ -162,7 +162,7 @@ func (c *comparison) compare(t *testing.T, text string) bool {
 
 	out := packer{dictionary: &c.dictionary}
 	out.call(decoded, 0)
-	in := unpacker{dictionary: &c.dictionary, data: out.data}
+	in := unpacker{dictionary: &c.dictionary, data: out.data, room: &room{}}
 	got := &Call{pid: decoded.pid} // its process keeps that
 	in.call(got, 0)
 
@@ -174,7 +174,7 @@ func (c *comparison) compare(t *testing.T, text string) bool {
 
 func (c *comparison) decodeSlowly(text string) *Call {
 	var (
-		call    Call
+		call    = Call{Work: &Work{}, Details: &Details{}, Trouble: &Trouble{}}
 		boot    Boot
 		tick    uint64
 		others  = map[string]gjson.Result{}

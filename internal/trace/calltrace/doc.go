@@ -17,7 +17,7 @@
 //	scanner.go, decode*.go, key.go       from its JSON to a Call
 //	trace.go, pack.go, spool.go          the stored calls of each process
 //	segment.go                           the segments and windows of a ring
-//	unpack.go, cursor.go                 the calls of one process again
+//	unpack.go, room.go, cursor.go        the calls of one process again
 //	pairs.go, clocks.go                  the messages that order different processes, and the corrected times
 //	merge.go, replay.go                  all calls, in the order of those times
 //	coverage.go                          the part of each link that both its ends have traced

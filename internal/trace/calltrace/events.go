@@ -1,6 +1,7 @@
 package calltrace
 
 import (
+	"iter"
 	"slices"
 	"time"
 
@@ -44,12 +45,14 @@ func (t *Trace) Finish() (notes []string, err error) {
 // Each has the position of its call, and its cluster as its group.
 //
 // Other modules can call it through diagnose.Logs.Calls, so it must stay exported.
-func (t *Trace) Emit() {
+func (t *Trace) Emit() { t.emit(t.replay(borrowed)) }
+
+func (t *Trace) emit(calls iter.Seq2[*Call, *Record]) {
 	converters := make([]*converter, len(t.instances))
 	seenCalls := make([]int, len(t.Clusters))
 	out := &event{}
 
-	for c, r := range t.replay(borrowed) {
+	for c, r := range calls {
 		if r != nil {
 			if v := converters[r.Of.number]; v != nil {
 				v.convertRefusal(r)

@@ -10,7 +10,7 @@ import (
 type hashicorpState struct {
 	hasStarted        bool
 	unemittedMembers  members
-	storing           []Entry
+	storing           entryRun
 	applying          model.Index
 	lastDispatch      Details
 	declinedSnapshots int // errors of FSM.Snapshot since the last snapshot
@@ -97,7 +97,7 @@ func (v *converter) convertCheckpoint() {
 		s.Commit = c.Index
 		v.emitState()
 	case Dispatch:
-		v.lastDispatch = c.Details
+		v.lastDispatch = *c.Details
 	}
 }
 
@@ -132,7 +132,7 @@ func (v *converter) convertChange() {
 			v.emit(model.Committed, model.HasCommit, event{Message: header{Commit: c.Index}})
 		}
 	case Dispatch:
-		v.lastDispatch = c.Details
+		v.lastDispatch = *c.Details
 		v.emitApplied(s.Applied)
 	case Installed:
 		v.emit(model.SnapshotInstalled, entryFields, event{Message: header{Index: c.Index, Term: c.Term}})
@@ -209,7 +209,7 @@ func (v *converter) convertRPC() {
 func (v *converter) convertEnter() {
 	switch c := v.call; c.Method {
 	case StoreLogs:
-		v.storing = c.Entries
+		v.storing = runOf(c.Entries)
 		if v.state.Role != model.Leader {
 			return
 		}
@@ -248,12 +248,12 @@ func (v *converter) convertReturn() {
 		v.emit(model.SnapshotFailed, model.HasText, e)
 	case c.Error != "":
 		v.emit(model.StorageFailed, model.HasText, e)
-	case c.Method == StoreLogs && len(v.storing) > 0:
-		last := v.storing[len(v.storing)-1]
+	case c.Method == StoreLogs && v.storing.count > 0:
+		last := v.storing.last
 		v.state.Last = last.Index
 		e.Index = last.Index
 		e.Term = last.Term
-		e.Count = uint64(len(v.storing))
+		e.Count = v.storing.count
 		v.emit(model.Appended, entryFields|model.HasCount, e)
 	case c.Method == FSMApply:
 		v.emitApplied(v.applying)

@@ -10,7 +10,7 @@ import (
 type lifetime int
 
 const (
-	// A borrowed call and its State are overwritten when the loop goes on, unless it is a creation. Its other parts stay valid.
+	// A borrowed call, its State and the parts in its room are overwritten when the loop goes on, unless it is a creation.
 	borrowed lifetime = iota
 	owned
 )
@@ -25,7 +25,7 @@ func (t *Trace) merge(life lifetime) iter.Seq[*Call] {
 		for len(waiting)+len(open) > 0 {
 			// A process gets its cursor only when it starts, so the memory grows with those that run at a time.
 			if len(waiting) > 0 && (len(open) == 0 || waiting[0].start <= open[0].call.Time) {
-				r := t.newCursor(waiting[0])
+				r := t.newCursor(waiting[0], life)
 				waiting = waiting[1:]
 				if r.advance() {
 					heap.Push(&open, r)
@@ -39,9 +39,6 @@ func (t *Trace) merge(life lifetime) iter.Seq[*Call] {
 				return
 			}
 
-			if life == borrowed && r.call.Op != New {
-				r.spare = r.call
-			}
 			if !r.advance() {
 				heap.Pop(&open)
 			} else if len(open) > 1 {

@@ -22,14 +22,13 @@ const (
 	hasStored
 	hasConf
 	hasBoot
-	hasTexts
+	hasTrouble
+	hasRaw
 	hasRecord
 	hasFailedBit
 	isPanickingBit
 	isPartialBit
 	isPollingBit
-	isAnonymousBit
-	isTeardownBit
 	isCheckpointBit
 )
 
@@ -45,17 +44,17 @@ func shapeOf(c *Call) uint64 {
 	lists := len(c.Messages) + len(c.PersistedMessages) + len(c.Entries) + len(c.Committed) + len(c.ReadStates) + len(c.Progress)
 	names := len(c.Name) + len(c.Address) + len(c.Servers)
 	numbers := uint64(c.Index) | uint64(c.Command) | uint64(c.Term) | uint64(c.Role) | c.Size
-	texts := len(c.Error) + len(c.Panic) + len(c.Stacks) + len(c.raw)
 
 	return bitIf(c.State != nil, hasState) |
 		bitIf(c.Message != nil, hasMessage) |
 		bitIf(lists > 0 || c.HardState != nil || c.Snapshot != nil || c.First != 0, hasWork) |
 		bitIf(c.Method != "" || c.Part != "" || c.Polls != 0 || c.Peer != 0, hasArguments) |
-		bitIf(names > 0 || numbers != 0, hasDetails) |
+		bitIf(names > 0 || numbers != 0 || c.IsAnonymous || c.isTeardown, hasDetails) |
 		bitIf(c.StoredFor != 0 || c.StoredLog != nil || c.StoredHardState != nil || c.StoredConf != nil, hasStored) |
 		bitIf(c.Conf != nil, hasConf) |
 		bitIf(c.Boot != nil, hasBoot) |
-		bitIf(texts > 0 || c.Waited != 0 || c.Goroutine != 0, hasTexts) |
+		bitIf(*c.Trouble != Trouble{}, hasTrouble) |
+		bitIf(c.raw != "", hasRaw) |
 		bitIf(c.record != nil, hasRecord) |
 		bitIf(c.isLate, isLateBit) |
 		bitIf(c.IsLight, isLightBit) |
@@ -63,8 +62,6 @@ func shapeOf(c *Call) uint64 {
 		bitIf(c.IsPanicking, isPanickingBit) |
 		bitIf(c.IsPartial, isPartialBit) |
 		bitIf(c.IsPolling, isPollingBit) |
-		bitIf(c.IsAnonymous, isAnonymousBit) |
-		bitIf(c.isTeardown, isTeardownBit) |
 		bitIf(c.IsCheckpoint, isCheckpointBit)
 }
 
@@ -77,6 +74,11 @@ type dictionary struct {
 	wordNumbers     map[string]uint64
 	locationNumbers map[locationKey]uint64
 	sitesByText     map[string]*Site
+
+	// The calls that lack a group of fields share these. Nothing may write to them.
+	noWork    Work
+	noDetails Details
+	noTrouble Trouble
 }
 
 type locationKey struct {
@@ -196,7 +198,7 @@ func (p *packer) call(c *Call, previous model.Stamp) {
 		p.message(c.Message)
 	}
 	if shape&hasWork != 0 {
-		p.work(c)
+		p.work(c.Work)
 	}
 	if shape&hasArguments != 0 {
 		p.word(c.Method)
@@ -204,7 +206,7 @@ func (p *packer) call(c *Call, previous model.Stamp) {
 		p.put(c.Polls, uint64(c.Peer))
 	}
 	if shape&hasDetails != 0 {
-		p.details(&c.Details)
+		p.details(c.Details)
 	}
 	if shape&hasStored != 0 {
 		p.stored(c)
@@ -215,29 +217,31 @@ func (p *packer) call(c *Call, previous model.Stamp) {
 	if shape&hasBoot != 0 {
 		p.boot(c.Boot)
 	}
-	if shape&hasTexts != 0 {
+	if shape&hasTrouble != 0 {
 		p.text(c.Error)
 		p.text(c.Panic)
 		p.text(c.Stacks)
-		p.text(c.raw)
 		p.put(uint64(c.Waited), uint64(c.Goroutine))
+	}
+	if shape&hasRaw != 0 {
+		p.text(c.raw)
 	}
 	if shape&hasRecord != 0 {
 		p.record(c.record)
 	}
 }
 
-func (p *packer) work(c *Call) {
-	p.messages(c.Messages)
-	p.messages(c.PersistedMessages)
-	p.entries(c.Entries)
-	p.entries(c.Committed)
-	packNumbers(p, c.ReadStates)
-	p.hardState(c.HardState)
-	p.snapshot(c.Snapshot)
+func (p *packer) work(w *Work) {
+	p.messages(w.Messages)
+	p.messages(w.PersistedMessages)
+	p.entries(w.Entries)
+	p.entries(w.Committed)
+	packNumbers(p, w.ReadStates)
+	p.hardState(w.HardState)
+	p.snapshot(w.Snapshot)
 
-	p.put(uint64(c.First), uint64(len(c.Progress)))
-	for _, row := range c.Progress {
+	p.put(uint64(w.First), uint64(len(w.Progress)))
+	for _, row := range w.Progress {
 		p.put(uint64(row.Peer), uint64(row.Match), uint64(row.Next), uint64(row.State), bitIf(row.Paused, 1))
 	}
 }
@@ -306,7 +310,7 @@ func (p *packer) boot(b *Boot) {
 func (p *packer) details(d *Details) {
 	p.word(d.Name)
 	p.word(d.Address)
-	p.put(uint64(d.Index), uint64(d.Command), uint64(d.Term), uint64(d.Role), d.Size)
+	p.put(uint64(d.Index), uint64(d.Command), uint64(d.Term), uint64(d.Role), d.Size, bitIf(d.IsAnonymous, 1), bitIf(d.isTeardown, 1))
 
 	p.put(uint64(len(d.Servers)))
 	for _, s := range d.Servers {

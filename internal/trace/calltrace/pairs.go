@@ -30,7 +30,7 @@ func (t *Trace) findPairs() (pairs []pair) {
 		for w, segments := range append([][]*segment{p.segments}, p.otherWindows...) {
 			s := sighter{all: all, process: int32(i), isJudged: w == 0, ids: map[model.NodeID]bool{}, isStarted: map[uint64]bool{}}
 			s.seen.Size = mostCreated
-			for r := t.newCursor(newProcess(segments)); r.advance(); r.spare = r.call {
+			for r := t.newCursor(newProcess(segments), borrowed); r.advance(); {
 				s.add(r.call, r.ordinal)
 			}
 			all = s.all

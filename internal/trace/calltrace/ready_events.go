@@ -19,12 +19,26 @@ type readyState struct {
 	unsent        Recent[access, []Message]
 }
 
-// A write is what a Ready asks the program to store.
+// A write is what a Ready asks the program to store. It outlasts its call, and so has copies.
 type write struct {
-	number    uint64
-	entries   []Entry
-	snapshot  *Snapshot
-	hardState *HardState
+	number       uint64
+	entries      entryRun
+	snapshot     *Snapshot
+	hardState    HardState
+	hasHardState bool
+}
+
+// An entryRun is what the events say about a list of entries.
+type entryRun struct {
+	last  Entry
+	count uint64
+}
+
+func runOf(entries []Entry) entryRun {
+	if len(entries) == 0 {
+		return entryRun{}
+	}
+	return entryRun{entries[len(entries)-1], uint64(len(entries))}
 }
 
 // An access names a list of messages that the program may take.
@@ -218,7 +232,11 @@ func (v *converter) convertWrites() {
 }
 
 func writeOf(ready *Call) write {
-	return write{number: ready.Number, entries: ready.Entries, snapshot: ready.Snapshot, hardState: ready.HardState}
+	w := write{number: ready.Number, entries: runOf(ready.Entries), snapshot: ready.Snapshot}
+	if h := ready.HardState; h != nil {
+		w.hardState, w.hasHardState = *h, true
+	}
+	return w
 }
 
 // emitStored leaves out the parts of w that Storage's own answer contradicts.
@@ -230,17 +248,16 @@ func (v *converter) emitStored(w write) {
 		v.emit(model.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})
 	}
 
-	switch n := len(w.entries); {
-	case n == 0:
-	case isStored(w.entries[n-1].Index):
-		last := w.entries[n-1]
-		v.emit(model.Appended, entryFields|model.HasCount, event{Message: header{Index: last.Index, Term: last.Term}, Count: uint64(n)})
+	switch last := w.entries.last; {
+	case w.entries.count == 0:
+	case isStored(last.Index):
+		v.emit(model.Appended, entryFields|model.HasCount, event{Message: header{Index: last.Index, Term: last.Term}, Count: w.entries.count})
 	case c.Op != Persisted && c.State != nil && c.State.Unstable == 0:
 		// The log now ends where Storage does. State.Last is recorded without reading Storage, and still counts the entries.
 		v.emit(model.LogRow, model.HasLast, event{Last: c.StoredLog.Last})
 	}
 
-	if h := w.hardState; h != nil && c.StoredHardState != nil && *c.StoredHardState == *h {
+	if h := w.hardState; w.hasHardState && c.StoredHardState != nil && *c.StoredHardState == h {
 		v.emit(model.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
 	}
 }
@@ -326,8 +343,16 @@ func (v *converter) convertMessages(part Part) {
 	}
 
 	if len(messages) > 0 && c.Instance.HasAccessors() {
-		v.unsent.Put(access{number: c.Number, isLight: c.Op != Ready, part: part}, messages)
+		v.unsent.Put(access{number: c.Number, isLight: c.Op != Ready, part: part}, copyMessages(messages))
 	}
+}
+
+func copyMessages(messages []Message) []Message {
+	copies := slices.Clone(messages)
+	for i := range copies {
+		copies[i].Log = slices.Clone(copies[i].Log)
+	}
+	return copies
 }
 
 func (v *converter) convertCommitted() {

@@ -12,6 +12,7 @@ type unpacker struct {
 	*dictionary
 	data []byte
 	at   int
+	room *room // for the parts of the next call
 }
 
 func (u *unpacker) isAtEnd() bool { return u.at == len(u.data) }
@@ -74,8 +75,6 @@ func (u *unpacker) call(c *Call, previous model.Stamp) {
 	c.IsPanicking = shape&isPanickingBit != 0
 	c.IsPartial = shape&isPartialBit != 0
 	c.IsPolling = shape&isPollingBit != 0
-	c.IsAnonymous = shape&isAnonymousBit != 0
-	c.isTeardown = shape&isTeardownBit != 0
 	c.IsCheckpoint = shape&isCheckpointBit != 0
 
 	c.Time = previous + model.Stamp(u.number())
@@ -87,17 +86,18 @@ func (u *unpacker) call(c *Call, previous model.Stamp) {
 	c.instance = u.number()
 	c.Number = u.number()
 	c.Op = Op(u.word())
+	c.Work, c.Details, c.Trouble = &u.noWork, &u.noDetails, &u.noTrouble
 
 	if shape&hasState != 0 {
 		c.State = &c.state
 		u.state(c.State)
 	}
 	if shape&hasMessage != 0 {
-		c.Message = &Message{}
+		c.Message = &reserve(&u.room.messages, 1)[0]
 		u.message(c.Message)
 	}
 	if shape&hasWork != 0 {
-		u.work(c)
+		c.Work = u.work()
 	}
 	if shape&hasArguments != 0 {
 		c.Method = u.word()
@@ -106,7 +106,7 @@ func (u *unpacker) call(c *Call, previous model.Stamp) {
 		c.Peer = u.id()
 	}
 	if shape&hasDetails != 0 {
-		u.details(&c.Details)
+		c.Details = u.details()
 	}
 	if shape&hasStored != 0 {
 		u.stored(c)
@@ -117,13 +117,11 @@ func (u *unpacker) call(c *Call, previous model.Stamp) {
 	if shape&hasBoot != 0 {
 		c.Boot = u.boot()
 	}
-	if shape&hasTexts != 0 {
-		c.Error = u.text()
-		c.Panic = u.text()
-		c.Stacks = u.text()
+	if shape&hasTrouble != 0 {
+		c.Trouble = &Trouble{Error: u.text(), Panic: u.text(), Stacks: u.text(), Waited: time.Duration(u.number()), Goroutine: int(u.number())}
+	}
+	if shape&hasRaw != 0 {
 		c.raw = u.text()
-		c.Waited = time.Duration(u.number())
-		c.Goroutine = int(u.number())
 	}
 	if shape&hasRecord != 0 {
 		c.record = u.record()
@@ -143,25 +141,27 @@ func (u *unpacker) state(s *State) {
 	s.Queued = u.number()
 }
 
-func (u *unpacker) work(c *Call) {
-	c.Messages = u.messages()
-	c.PersistedMessages = u.messages()
-	c.Entries = u.entries()
-	c.Committed = u.entries()
-	c.ReadStates = unpackNumbers[model.Index](u)
-	c.HardState = u.hardState()
-	c.Snapshot = u.snapshot()
+func (u *unpacker) work() *Work {
+	w := &reserve(&u.room.works, 1)[0]
+	w.Messages = u.messages()
+	w.PersistedMessages = u.messages()
+	w.Entries = u.entries()
+	w.Committed = u.entries()
+	w.ReadStates = unpackNumbers[model.Index](u)
+	w.HardState = u.hardState()
+	w.Snapshot = u.snapshot()
 
-	c.First = u.index()
-	c.Progress = makeList[model.Progress](u)
-	for i := range c.Progress {
-		c.Progress[i] = model.Progress{Peer: u.id(), Match: u.index(), Next: u.index(),
+	w.First = u.index()
+	w.Progress = reserve(&u.room.progress, u.number())
+	for i := range w.Progress {
+		w.Progress[i] = model.Progress{Peer: u.id(), Match: u.index(), Next: u.index(),
 			State: model.ProgressState(u.number()), Paused: u.flag()}
 	}
+	return w
 }
 
 func (u *unpacker) messages() []Message {
-	list := makeList[Message](u)
+	list := reserve(&u.room.messages, u.number())
 	for i := range list {
 		u.message(&list[i])
 	}
@@ -169,7 +169,7 @@ func (u *unpacker) messages() []Message {
 }
 
 func (u *unpacker) message(m *Message) {
-	m.Name = u.word()
+	*m = Message{Name: u.word()}
 	m.Type = model.MessageType(u.number())
 	m.From = u.id()
 	m.To = u.id()
@@ -188,7 +188,7 @@ func (u *unpacker) message(m *Message) {
 }
 
 func (u *unpacker) entries() []Entry {
-	list := makeList[Entry](u)
+	list := reserve(&u.room.entries, u.number())
 	for i := range list {
 		list[i] = Entry{Index: u.index(), Term: u.term(), Type: model.EntryType(u.number()), Data: u.number(), Context: u.number()}
 	}
@@ -199,7 +199,7 @@ func (u *unpacker) hardState() *HardState {
 	if !u.flag() {
 		return nil
 	}
-	return &HardState{Term: u.term(), Vote: u.id(), Commit: u.index()}
+	return place(&u.room.hardStates, HardState{Term: u.term(), Vote: u.id(), Commit: u.index()})
 }
 
 func (u *unpacker) snapshot() *Snapshot {
@@ -241,7 +241,8 @@ func (u *unpacker) boot() *Boot {
 	}
 }
 
-func (u *unpacker) details(d *Details) {
+func (u *unpacker) details() *Details {
+	d := &reserve(&u.room.details, 1)[0]
 	d.Name = u.word()
 	d.Address = u.word()
 	d.Index = u.index()
@@ -249,11 +250,14 @@ func (u *unpacker) details(d *Details) {
 	d.Term = u.term()
 	d.Role = model.Role(u.number())
 	d.Size = u.number()
+	d.IsAnonymous = u.flag()
+	d.isTeardown = u.flag()
 
 	d.Servers = makeList[Server](u)
 	for i := range d.Servers {
 		d.Servers[i] = Server{ID: u.id(), Name: u.word(), Address: u.word()}
 	}
+	return d
 }
 
 func (u *unpacker) record() *Record {
