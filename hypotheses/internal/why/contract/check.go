@@ -35,7 +35,7 @@ type cluster struct {
 	clock  int // ticks of the fastest node
 
 	sent      calltrace.Recent[uint64, *sent]
-	forgotten map[messageKind]bool // some were evicted from sent
+	forgotten [messageKinds]bool // some were evicted from sent
 	usages    channelUsages
 	committed calltrace.Recent[index, commitment]
 	leaders   calltrace.Recent[model.Term, election]
@@ -136,7 +136,6 @@ func newCluster(c *calltrace.Cluster, names model.NodeNames) *cluster {
 		Result:    &Result{Cluster: c, names: names, byPlace: map[place]*deviation{}},
 		nodeOf:    map[*calltrace.Instance]*node{},
 		byID:      map[nodeID][]*node{},
-		forgotten: map[messageKind]bool{},
 		removedAt: map[nodeID]model.Stamp{},
 	}
 	g.untraced = map[nodeID]*call{}

@@ -72,7 +72,7 @@ func (n *node) noteNewMembers(c *call) {
 
 // noteSnapshotWaits finds the peers that need a snapshot, from the progress that a leader has at a Ready.
 func (n *node) noteSnapshotWaits(c *call) {
-	waits := map[nodeID]wait{}
+	var waits map[nodeID]wait // nil for most Readys
 	for _, p := range c.Progress {
 		isSent := p.State == model.Snapshot
 		isCompacted := p.Next < c.First
@@ -84,6 +84,9 @@ func (n *node) noteSnapshotWaits(c *call) {
 		w, ok := n.snapshotWaits[p.Peer]
 		if !ok || w.isSent != isSent || w.stepsAtStart == n.stepsBySender[p.Peer] {
 			w = wait{n.now(c), isSent, n.stepsBySender[p.Peer]}
+		}
+		if waits == nil {
+			waits = map[nodeID]wait{}
 		}
 		waits[p.Peer] = w
 	}

@@ -23,6 +23,7 @@ const (
 // A sent is a message that the library has created. Equal messages of one node share it.
 type sent struct {
 	*message
+	kind      messageKind // of message, which has left the processor's cache by the time of its eviction
 	sender    *node
 	batch     *batch // the first that had it
 	part      calltrace.Part
@@ -35,9 +36,16 @@ type sent struct {
 // sayType returns the library's name for the type of m, which a peer has stepped.
 func (m *sent) sayType() say.Value { return say.Recorded(m.firstStep, m.Name) }
 
-type messageKind struct {
-	model.MessageType
-	isRejection bool
+// A messageKind is the type of a message, with a further bit if it is a rejection.
+type messageKind uint16
+
+const messageKinds = 1 << 9
+
+func kindOf(m *message) messageKind {
+	if m.Reject {
+		return messageKind(m.Type) + messageKinds/2
+	}
+	return messageKind(m.Type)
 }
 
 type route struct {
@@ -80,7 +88,7 @@ func (n *node) noteCreated(b *batch) {
 		for i := range messages {
 			m := g.sent.Get(messages[i].Key)
 			if m == nil || m.sender != n {
-				m = &sent{message: &messages[i], sender: n, batch: b, part: part}
+				m = &sent{message: &messages[i], kind: kindOf(&messages[i]), sender: n, batch: b, part: part}
 			}
 			m.copies++
 			if u := g.usage(b.isLight(), part); !slices.Contains(m.usage, u) {
@@ -88,7 +96,7 @@ func (n *node) noteCreated(b *batch) {
 			}
 
 			for _, old := range g.sent.Put(m.Key, m) {
-				g.forgotten[messageKind{old.Type, old.Reject}] = true
+				g.forgotten[old.kind] = true
 			}
 
 			if to := g.find(m.To, b.Time); to != nil && m.firstStep == nil {
@@ -103,10 +111,12 @@ func (n *node) noteCreated(b *batch) {
 
 func (n *node) link(m *message) *link {
 	r := route{m.To, m.Name}
-	if n.links[r] == nil {
-		n.links[r] = &link{}
+	l := n.links[r]
+	if l == nil {
+		l = &link{}
+		n.links[r] = l
 	}
-	return n.links[r]
+	return l
 }
 
 // neededPart returns the writes that must be durable before m leaves, if its Ready has them.
@@ -127,14 +137,16 @@ func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 		n.deviate(sentBeforeStored, latent, b.accessOf(m.part), values{"type": m.sayType()}).because(b.accessOf(part))
 	}
 
-	for _, m := range b.MessagesOf(part) {
-		l := n.link(&m)
+	messages := b.MessagesOf(part)
+	for i := range messages {
+		m := &messages[i]
+		l := n.link(m)
 		if n.cluster.find(m.To, b.Time) != nil {
 			l.count++
 			l.last = b
 			if l.first == nil {
 				l.first = b
-				l.message = &m
+				l.message = m
 				l.part = part
 			}
 		}
@@ -176,7 +188,7 @@ func (n *node) checkStep(c *call) {
 			n.deviate(snapshotChanged, hint, c, values{"index": say.Recorded(c, b.Index), "peer": say.ID(n, m.From),
 				"size": say.Recorded(c, b.Size), "sentSize": say.Recorded(original.batch.call, a.Size)})
 		}
-	} else if !g.forgotten[messageKind{m.Type, m.Reject}] { // or the original may just have been evicted
+	} else if !g.forgotten[kindOf(m)] { // or the original may just have been evicted
 		n.findOriginal(c, 1)
 	}
 }
