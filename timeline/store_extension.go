@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"math"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -53,6 +54,11 @@ func (f *sourceFeed) extend(r *record, e *model.Event) bool {
 		extSite: f.internSite(e.Trace.Site)}
 	if value := extensionValue(e); value != nil {
 		x[extValue] = *value
+	}
+
+	// Append grows a long slice by a quarter at a time, which would copy it five times over.
+	if most := 1 + len(x)*binary.MaxVarintLen64; cap(f.extensions)-offset < most {
+		f.extensions = slices.Grow(f.extensions, offset+most)
 	}
 
 	f.extensions = append(f.extensions, 0)
