@@ -154,7 +154,7 @@ var thirdParty = map[string][]string{
 	"parser":                 {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4", "golang.org/x/text/width"},
 	"timeline":               {"go.etcd.io/raft/v3/quorum"},
 	"hypotheses":             {"go.etcd.io/raft/v3/quorum"},
-	"report":                 {"github.com/charmbracelet/", "github.com/muesli/termenv", "github.com/tidwall/pretty"},
+	"report":                 {"github.com/charmbracelet/", "github.com/muesli/termenv"},
 	"internal/command/steps": {"github.com/klauspost/compress/zstd"},
 	"internal/command/watch": {"github.com/klauspost/compress/s2", "github.com/charmbracelet/x/ansi", "golang.org/x/term", "golang.org/x/sys/unix"},
 	"cluster":                {"go.etcd.io/raft/v3", "go.etcd.io/bbolt", "google.golang.org/grpc", "google.golang.org/protobuf"},
