@@ -9,9 +9,15 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-const sourceFile = `[\w@+./\\-]+\.(?:go|rs|py|java|kt|scala|ts|js|mjs|c|cc|cpp|cxx|h|hpp|cs)`
+const (
+	sourceExtension = `\.(?:go|rs|py|java|kt|scala|ts|js|mjs|c|cc|cpp|cxx|h|hpp|cs)`
+	sourceFile      = `[\w@+./\\-]+` + sourceExtension
+)
 
 var (
+	// anySource begins with a literal, and so rules out a line much faster than the others.
+	anySource = regexp.MustCompile(sourceExtension)
+
 	// callerField matches the keys under which loggers put a file and a line together, as zap and slog's text handler do.
 	callerField = regexp.MustCompile(`[\s{,]"?(?:@?caller|source|src|file)"?(?:=|: ?)"?(?:[A-Z]:)?(` + sourceFile + `):(\d+)`)
 
@@ -32,6 +38,10 @@ var (
 //
 // An absolute path is of the machine that built the program, so only its last directory is kept.
 func FindCaller(line, text string) *model.Location {
+	if !anySource.MatchString(line) {
+		return nil
+	}
+
 	line = errorField.ReplaceAllString(line, "")
 	prefix, _, hasText := strings.Cut(line, text)
 	if !hasText {
