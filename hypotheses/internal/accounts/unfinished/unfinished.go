@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -68,11 +69,14 @@ type ending struct {
 	leader   *node // nil if no traced node leads the newest term
 	tenure   *timeline.Tenure
 	patience timeline.Patience
+
+	usualLatency func() time.Duration // the result of measureLatency
 }
 
 // Find returns the work that keeps the end of a library's trace from being clean, or nil.
 func Find(t *timeline.Timeline, p timeline.Patience) *Work {
 	x := &ending{Timeline: t, patience: p}
+	x.usualLatency = sync.OnceValue(x.measureLatency)
 	for _, l := range t.Lanes {
 		x.nodes = append(x.nodes, finalState(l))
 	}
@@ -142,8 +146,8 @@ func (x *ending) prove(u *Work) {
 	u.IsOverdue = hasWaited && (u.Absence.OK() || u.Absence.Interruption().IsError)
 }
 
-// usualLatency returns the median time from appending an entry to committing and applying it, on the slowest node.
-func (x *ending) usualLatency() (usual time.Duration) {
+// measureLatency returns the median time from appending an entry to committing and applying it, on the slowest node.
+func (x *ending) measureLatency() (usual time.Duration) {
 	for _, n := range x.nodes {
 		l := n.lane
 		done := cmp.Or(n.applied, n.commit)
