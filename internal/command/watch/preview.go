@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// Package pace says what a preview is.
+// These read the newest lines for a preview, which package pace describes.
 
 // canPreview reports whether the newest lines can be read alone. A trace needs the start of its segment, and a compressed log its own.
 func (f *fileSet) canPreview() bool {

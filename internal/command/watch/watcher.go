@@ -44,7 +44,7 @@ type diagnosis struct {
 	pace.Cost
 	quiet time.Duration // for how long no line had arrived; see quiet.go
 
-	isPreview  bool        // see preview.go
+	isPreview  bool        // see package pace
 	lacksStart bool        // the ongoing incident is older than the buffered lines
 	risks      *[]incident // which Report no longer has; a slice would make a diagnosis incomparable
 }
