@@ -23,12 +23,13 @@ const (
 	isCause
 	isRecordedSuspect
 	isSuspect // it concerns the failure, lasts until then and would explain it, but a correct program can show it too
+	mayBeViolation
 	isAside
 	isOmitted
 )
 
 func (s standing) explains() bool { return s <= isCause }
-func (s standing) suspects() bool { return s == isRecordedSuspect || s == isSuspect }
+func (s standing) suspects() bool { return s > isCause && s < isAside }
 
 // A trial weighs the deviations of a call trace against the way in which the run ended.
 type trial struct {
@@ -109,6 +110,10 @@ func (t *trial) weigh(l *check.Lead) standing {
 		}
 		return isSuspect
 
+	// A conflict explains no stall, but may be what the test has found.
+	case l.MayBeUnsafe && t.outcome == model.TestFailed && t.stall == nil:
+		return mayBeViolation
+
 	case l.IsBrief, l.Level == model.HintLevel && !t.hasFailed:
 		return isOmitted
 	}
@@ -124,6 +129,9 @@ func (t *trial) precedesViolation(l *check.Lead) bool {
 func (t *trial) conclude(l *check.Lead, s standing) model.Deviation {
 	d := l.Deviation
 	d.Explains, d.IsSuspect = s.explains(), s.suspects()
+	if s == mayBeViolation {
+		d.Summary = "If these nodes are one cluster, " + l.Clause + "."
+	}
 
 	mayBeInjected := l.Effect == check.StopsLoop || l.Effect == check.LosesMessages
 	switch isFault := d.Level == model.FaultLevel; {

@@ -72,3 +72,16 @@ func TestStored(t *testing.T) {
 		})
 	}
 }
+
+// No message connects the two halves of these traces, so they may be two clusters. The screen neither accuses nor clears the program.
+func TestUnprovenConflictIsSuspect(t *testing.T) {
+	for _, library := range []string{"etcd", "raftrs"} {
+		r, screen := judge(t, filepath.Join("testdata/traces", library, "double-vote/trace.log.gz"))
+		text := strings.Join(strings.Fields(screen), " ")
+
+		isOffered := strings.Contains(text, "If these nodes are one cluster, node 3 voted for both node 1 and node 2 in term 1.")
+		if !isOffered || strings.Contains(text, "explains the failure") || r.Answer.State != model.Open {
+			t.Errorf("%s:\n%s", library, screen)
+		}
+	}
+}

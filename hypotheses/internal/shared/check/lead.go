@@ -29,6 +29,8 @@ type Lead struct {
 
 	Clause   string // its summary, for use inside a sentence
 	MayStall bool   // it can be why writes stop, although it is no fault
+
+	MayBeUnsafe bool // it is a safety violation if its nodes are one cluster, which the trace does not prove
 }
 
 // A Reach says what a deviation touches, and from when to when.

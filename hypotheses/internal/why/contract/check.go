@@ -42,7 +42,6 @@ type cluster struct {
 	votes     calltrace.Recent[ballot, *sent]
 	removedAt map[nodeID]model.Stamp
 	hadLeader bool
-	isStaged  bool // the program forged a message or a leader, as tests of a library do
 
 	progressState
 

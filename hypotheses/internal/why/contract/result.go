@@ -46,6 +46,7 @@ type Result struct {
 	progress   check.Progress // without its obligations
 	owed       []obligation
 	hasElected bool
+	isStaged   bool // the program forged a message or a leader, as tests of a library do
 }
 
 // NodeName implements [model.Namer].
@@ -186,6 +187,7 @@ func (r *Result) listLeads(library model.System, lives []*timeline.Timeline, o c
 	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
 		lead := d.newLead(r, library, lives, o.Text)
 		lead.StopsWrites = r.stopsWrites(d)
+		lead.MayBeUnsafe = d.rule.IsUnsafe && d.level == hint && !r.isStaged
 		lead.IsFatal = d.at.Panic != "" || hasPanickedWith(d.at, o.Failure)
 		leads = append(leads, lead)
 	}
