@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/limit"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/internal/base/process/pipes"
 )
 
 // A spool saves the content of a pipe so that its lines can be quoted later. It uses a temporary file, and falls back to
@@ -65,21 +66,15 @@ func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadClose
 			defer named.Close()
 		}
 
-		for {
-			buf := make([]byte, 1<<16)
-			n, err := in.Read(buf)
+		for data, err := range pipes.Chunks(in) {
 			select {
-			case sp.chunks <- chunk{buf[:n], err}:
+			case sp.chunks <- chunk{data, err}:
 			default: // the select above prefers delivering data to cancellation
 				select {
-				case sp.chunks <- chunk{buf[:n], err}:
+				case sp.chunks <- chunk{data, err}:
 				case <-ctx.Done():
 					return
 				}
-			}
-
-			if err != nil {
-				return
 			}
 		}
 	}()

@@ -9,6 +9,7 @@
 //	process/abort      ends the program after a fatal interrupt or a panic, and removes its temporary files
 //	process/exit       the exit codes
 //	process/interrupt  the signals that end a command
+//	process/pipes      the output of a running program, as it arrives
 //	process/spool      long texts in temporary files
 //	process/stream     what a standard stream is connected to
 //	text/logpath       the process that wrote a log, from its path and line prefix

@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/internal/base/process/pipes"
 )
 
 // A pipeChunk is the result of one read from a pipe.
@@ -19,38 +20,33 @@ type pipeChunk struct {
 // readPipe reads a pipe until it ends. A blocked read is abandoned when ctx ends.
 func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 	in, name := f.stdin, p.name
+	send := func(data []byte, err error) bool {
+		select {
+		case f.arrivals <- pipeChunk{p, data, err}:
+			return true
+		case <-ctx.Done():
+			return false
+		}
+	}
+
 	go func() {
 		defer abort.ExitOnPanic()
 
-		var err error
 		if name != "-" {
-			var file *os.File
-			if file, err = os.Open(name); err == nil { // it waits for a writer
-				defer file.Close()
-				in = file
-			}
-		} else if in == nil {
-			err = errors.New("no standard input")
-		}
-
-		for {
-			a := pipeChunk{part: p, err: err}
-			if err == nil {
-				buf := make([]byte, 1<<16)
-				n, readErr := in.Read(buf)
-				a.data, a.err = buf[:n], readErr
-			}
-
-			select {
-			case f.arrivals <- a:
-			case <-ctx.Done():
+			file, err := os.Open(name) // it waits for a writer
+			if err != nil {
+				send(nil, err)
 				return
 			}
-
-			if a.err != nil {
-				return
-			}
+			defer file.Close()
+			in = file
 		}
+
+		if in == nil {
+			send(nil, errors.New("no standard input"))
+			return
+		}
+		pipes.Chunks(in)(send)
 	}()
 }
 

@@ -45,7 +45,7 @@ var stacks = map[string]stack{
 	"": {
 		// These import nothing of ours.
 		{"model", "parser/internal/ascii", "docs", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
-			"internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
+			"internal/base/process/pipes", "internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
 			"internal/command/doc.go"},
 		// Bytes to lines.
 		{"parser/internal/stamp"},
