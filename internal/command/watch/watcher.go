@@ -88,6 +88,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 	var (
 		tick       = time.NewTicker(readEvery)
 		looks      = make(chan *diagnosis, 1)
+		settled    <-chan time.Time // a change of the newest diagnosis may be announced, and need not wait for a tick
 		busy       = false
 		begun      = time.Now()
 		isCaughtUp = !slices.ContainsFunc(w.files.parts, func(p *logFile) bool { return p.pipe })
@@ -110,12 +111,22 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			}
 		case l := <-looks:
 			busy = false
+			now := time.Now()
 			if l.isPreview {
-				w.schedule.NotePreview(l.Report, l.Cost, time.Now())
-			} else if !show(w.updateAfter(l, time.Now())) {
+				w.schedule.NotePreview(l.Report, l.Cost, now)
+				busy = w.startDue(stopped, now, looks)
+				continue
+			}
+
+			settled = time.After(time.Until(w.schedule.FirstSeen(now).Add(settle)))
+			if !show(w.updateAfter(l, now)) {
 				return w.finalUpdate(false)
 			}
 			continue
+		case <-settled:
+			if u, isDue := w.dueUpdate(time.Now()); isDue && !show(u) {
+				return w.finalUpdate(false)
+			}
 		case now := <-tick.C:
 			if w.files.readAll(ctx) {
 				came, w.dirty = true, true
