@@ -132,7 +132,7 @@ const (
 	checkEvery = 250 * time.Millisecond
 
 	// A pipe with so many bytes a second is a file being copied: its reader needs the processors, and its present state is soon outdated.
-	fastPipe      = Hold / 4
+	fastPipe      = Hold / 8
 	fastPipePause = time.Minute
 )
 
@@ -140,14 +140,20 @@ const (
 func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
 	var schedule pace.Schedule
 	var diagnosed, previewed int64 // the bytes read by then
-	ended, checked := time.Now(), time.Now()
+	ended := time.Now()
 
-	for before := int64(0); sleep(ctx, checkEvery); {
+	// The rate is taken over two checks, since a writer may flush less often than each.
+	type sample struct {
+		total int64
+		at    time.Time
+	}
+	older, newer := sample{at: ended}, sample{at: ended}
+
+	for sleep(ctx, checkEvery) {
 		total, now := m.status().Bytes, time.Now()
-		rate := float64(total-before) / now.Sub(checked).Seconds() // a busy machine checks late
-		before, checked = total, now
+		isFast := float64(total-older.total)/now.Sub(older.at).Seconds() >= fastPipe // a busy machine checks late
+		older, newer = newer, sample{total, now}
 
-		isFast := rate >= fastPipe
 		switch {
 		case isFast && now.Sub(ended) < fastPipePause:
 		case total > diagnosed && schedule.IsDiagnosisDue(now):

@@ -92,10 +92,12 @@ func (r *rig) set(s *Status) {
 	r.status = s
 }
 
-func newRig(ctx context.Context) *rig {
+func newRig(ctx context.Context) *rig { return newRigWith(ctx, measureOnClock) }
+
+func newRigWith(ctx context.Context, measure func() func() pace.Cost) *rig {
 	in, out := io.Pipe()
 	r := &rig{pipe: out, read: make(chan struct{})}
-	r.Monitor = start(ctx, in, r, measureOnClock)
+	r.Monitor = start(ctx, in, r, measure)
 	go func() {
 		defer close(r.read)
 		_, _ = io.Copy(&r.copied, r)
@@ -147,7 +149,7 @@ func TestFastPipeIsRarelyDiagnosed(t *testing.T) {
 
 		block := strings.Repeat("x", 1<<20) + "\n"
 		for range 40 {
-			r.after(block, 100*time.Millisecond)
+			r.after(block, 300*time.Millisecond)
 		}
 		if n := r.diagnoses.Load(); n != 0 {
 			t.Errorf("%d diagnoses while the pipe was fast", n)
@@ -187,6 +189,28 @@ func TestPreviewsShowChangeOfLiveCluster(t *testing.T) {
 			t.Errorf("the state is still %s", s.Answer.State)
 		}
 	})
+}
+
+// A diagnosis that had to wait for a processor does not put off the next one by a multiple of that wait. After a cheap one, the next
+// lines are read within four times its cost.
+func TestPauseOfLiveClusterIsLimited(t *testing.T) {
+	const cpu = 100 * time.Millisecond
+	for took, want := range map[time.Duration]time.Duration{cpu: 400 * time.Millisecond, 6 * time.Second: 2 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			r := newRigWith(t.Context(), func() func() pace.Cost {
+				return func() pace.Cost { return pace.Cost{At: time.Now(), Took: took, CPU: cpu} }
+			})
+			defer r.close()
+
+			r.after("one\n", checkEvery+time.Millisecond)
+			if r.after("two\n", want); r.diagnoses.Load() < 2 {
+				t.Errorf("after %v: a pause of more than %v", took, want)
+			}
+			if s := r.after("", 2*time.Second-want); s.Answer.Headline != "one\ntwo\n" {
+				t.Errorf("after %v: %q is still shown 2 s later", took, s.Answer.Headline)
+			}
+		})
+	}
 }
 
 func TestInterruptHidesTheStatus(t *testing.T) {
