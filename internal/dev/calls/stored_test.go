@@ -79,7 +79,7 @@ func TestUnprovenConflictIsSuspect(t *testing.T) {
 		r, screen := judge(t, filepath.Join("testdata/traces", library, "double-vote/trace.log.gz"))
 		text := strings.Join(strings.Fields(screen), " ")
 
-		isOffered := strings.Contains(text, "If these nodes are one cluster, node 3 voted for both node 1 and node 2 in term 1.")
+		isOffered := strings.Contains(text, "if these nodes are one cluster, node 3 voted for both node 1 and node 2 in term 1.")
 		if !isOffered || strings.Contains(text, "explains the failure") || r.Answer.State != model.Open {
 			t.Errorf("%s:\n%s", library, screen)
 		}
