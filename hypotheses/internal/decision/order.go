@@ -22,8 +22,8 @@ const (
 	isRecordedCause // an error that the program got, which outranks its symptoms
 	isCause
 	isRecordedSuspect
-	isSuspect // it concerns the failure, lasts until then and would explain it, but a correct program can show it too
-	mayBeViolation
+	isSuspect      // it concerns the failure, lasts until then and would explain it, but a correct program can show it too
+	mayBeViolation // if its nodes are one cluster, which the trace does not prove
 	isAside
 	isOmitted
 )
