@@ -23,13 +23,14 @@ func main() {
 	peers := flag.String("peers", "", "with -node: the `addresses` of all nodes, at least three, separated by commas")
 	data := flag.String("data", "", "with -peers: the `folder` for the node's state")
 	reads := flag.String("reads", "local", "with -peers: local reads, which may be stale, or linearizable ones")
+	flag.IntVar(&snapshotEntries, "snapshot", snapshotEntries, "with -peers: the least number of `entries` between two snapshots")
 	flag.Parse()
 
 	addresses, isAlone := strings.Split(*peers, ","), *peers+*data != ""
 	lacksFlag := isAlone && (*id == 0 || *data == "" || len(addresses) < clusterSize)
 	isUnknownNode := *id < 0 || *id > max(clusterSize, len(addresses))
 	isUnknownMode := *reads != "local" && *reads != "linearizable"
-	if flag.NArg() > 0 || isUnknownNode || isUnknownMode || lacksFlag {
+	if flag.NArg() > 0 || isUnknownNode || isUnknownMode || lacksFlag || snapshotEntries < 1 {
 		flag.Usage()
 		os.Exit(2)
 	}

@@ -19,6 +19,7 @@ var nightly = flag.Bool("nightly", false, "also run the tests that take many min
 // A partitionCase is a run of raftdiag stress that has, or may draw, a partition or a power loss.
 type partitionCase struct {
 	name, env, flags string
+	nodeFlags        string
 	nodes            int // 0 for three
 	code             int
 	output           string // matches the progress and the screen, with single spaces
@@ -91,10 +92,14 @@ func TestRandomSteps(t *testing.T) {
 		runAll(t, []partitionCase{random("three nodes", 3, seed), random("five nodes", 5, 10+seed)})
 	}
 
-	const shrinks, shrunk = "--steps random:20 --seed 1 --shrink", `UNSAFE .*Shrunk: from \d+ steps to [123]\b.*failed again in [123] of 3`
+	// That seed draws five steps that keep the leader, and then isolate-leader. A step such as slow-link deposes a leader only by chance.
+	const shrinks, shrunk = "--steps random:20 --seed 4922 --shrink", `UNSAFE .*Shrunk: from \d+ steps to [123]\b.*failed again in [123] of 3`
 	runAll(t, []partitionCase{
 		{name: "deposed-read", env: "FAULT=deposed-read", flags: withReads + shrinks, code: 3, output: shrunk},
-		{name: "no-truncation", env: "FAULT=no-truncation READS=linearizable", flags: withReads + shrinks, code: 3, output: shrunk},
+
+		// If the next leader took a snapshot during the partition, that would replace the conflicting entries.
+		{name: "no-truncation", env: "FAULT=no-truncation READS=linearizable", nodeFlags: "-snapshot 100000", flags: withReads + shrinks,
+			code: 3, output: shrunk},
 	})
 }
 
@@ -174,7 +179,8 @@ func (c partitionCase) writeProcfile(t *testing.T, dir, prefix string) string {
 
 	var text strings.Builder
 	for i := range peers {
-		fmt.Fprintf(&text, `node%d: ./paperkv -node $I -data "$DATA" -peers %s -fault $FAULT -reads $READS`+"\n", i+1, strings.Join(peers, ","))
+		fmt.Fprintf(&text, `node%d: ./paperkv -node $I -data "$DATA" -peers %s -fault $FAULT -reads $READS %s`+"\n",
+			i+1, strings.Join(peers, ","), c.nodeFlags)
 	}
 
 	path := filepath.Join(dir, "Procfile-"+strings.ReplaceAll(c.name, " ", "-"))

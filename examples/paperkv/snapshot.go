@@ -2,13 +2,11 @@ package main
 
 import "maps"
 
-const (
-	// snapshotEntries is how many entries are applied between two snapshots, at least.
-	snapshotEntries = 50
+// snapshotEntries is how many entries are applied between two snapshots, at least. Only -snapshot changes it.
+var snapshotEntries = 50
 
-	// keysPerEntry makes snapshots rarer as they grow, so that their cost for each write stays the same.
-	keysPerEntry = 8
-)
+// keysPerEntry makes snapshots rarer as they grow, so that their cost for each write stays the same.
+const keysPerEntry = 8
 
 // A Snapshot replaces the log up to Index. Its values are never changed.
 type Snapshot struct {
