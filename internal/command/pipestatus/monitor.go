@@ -131,9 +131,11 @@ func (m *Monitor) status() Status {
 const (
 	checkEvery = 250 * time.Millisecond
 
-	// A pipe with so many bytes a second is a file being copied: its reader needs the processors, and its present state is soon outdated.
+	// A pipe with so many bytes a second is a file being copied, unless its lines are current. The reader of a copy needs the processors,
+	// and its present state is soon outdated.
 	fastPipe      = Hold / 8
 	fastPipePause = time.Minute
+	sampleEvery   = time.Second
 )
 
 // keepDiagnosing diagnoses or previews the tail whenever it has changed and that is due, until ctx ends.
@@ -141,21 +143,26 @@ func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
 	var schedule pace.Schedule
 	var diagnosed, previewed int64 // the bytes read by then
 	ended := time.Now()
+	sampled, isLive := ended, false
 
 	// The rate is taken over two checks, since a writer may flush less often than each.
-	type sample struct {
+	type check struct {
 		total int64
 		at    time.Time
 	}
-	older, newer := sample{at: ended}, sample{at: ended}
+	older, newer := check{at: ended}, check{at: ended}
 
 	for sleep(ctx, checkEvery) {
 		total, now := m.status().Bytes, time.Now()
 		isFast := float64(total-older.total)/now.Sub(older.at).Seconds() >= fastPipe // a busy machine checks late
-		older, newer = newer, sample{total, now}
+		older, newer = newer, check{total, now}
+
+		if isFast && !isLive && now.Sub(sampled) >= sampleEvery {
+			sampled, isLive = now, pace.IsCurrent(m.diagnoseNewest(ctx, v, pace.SampleSize), now)
+		}
 
 		switch {
-		case isFast && now.Sub(ended) < fastPipePause:
+		case isFast && !isLive && now.Sub(ended) < fastPipePause:
 		case total > diagnosed && schedule.IsDiagnosisDue(now):
 			m.diagnose(ctx, v, &schedule)
 			diagnosed, previewed, ended = total, total, time.Now()
@@ -194,12 +201,20 @@ func (m *Monitor) diagnose(ctx context.Context, v Viewer, schedule *pace.Schedul
 
 func (m *Monitor) preview(ctx context.Context, v Viewer, schedule *pace.Schedule) {
 	cost := m.measure()
+	r := m.diagnoseNewest(ctx, v, max(int(min(m.status().Bytes, Hold))/pace.PreviewShare, pace.SampleSize))
+	schedule.NotePreview(r, cost(), time.Now())
+}
+
+// diagnoseNewest returns the report on the whole lines among the newest size bytes, or nil.
+func (m *Monitor) diagnoseNewest(ctx context.Context, v Viewer, size int) *model.Report {
 	m.mu.Lock()
-	lines, head := m.tail.copyLines(len(m.tail.ring) / pace.PreviewShare)
+	lines, head := m.tail.copyLines(size)
 	m.mu.Unlock()
 
-	r := v.Diagnose(ctx, lines, head)
-	schedule.NotePreview(r, cost(), time.Now())
+	if len(lines) == 0 {
+		return nil
+	}
+	return v.Diagnose(ctx, lines, head)
 }
 
 // sleep waits for d, and reports whether ctx is still running.

@@ -51,6 +51,7 @@ type rig struct {
 	*Monitor
 	pipe                     *io.PipeWriter
 	diagnoses, fullDiagnoses atomic.Int64
+	lastRead                 atomic.Pointer[string] // by a diagnosis or a preview
 
 	mu     sync.Mutex
 	status *Status // nil while hidden
@@ -67,7 +68,7 @@ func measureOnClock() func() pace.Cost {
 	return func() pace.Cost { return pace.Cost{At: began, Took: time.Since(began), CPU: time.Since(began)} }
 }
 
-// Diagnose gives DOWN if the last line says so.
+// Diagnose gives DOWN if the last line says so. The first line may be the time of all.
 func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 	r.diagnoses.Add(1)
 	time.Sleep(fullCost * time.Duration(len(lines)) / Hold)
@@ -79,7 +80,10 @@ func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 	if bytes.HasSuffix(lines, []byte("down\n")) {
 		a.State = model.Down
 	}
-	return &model.Report{Answer: a}
+
+	r.lastRead.Store(&a.Headline)
+	first, _, _ := strings.Cut(a.Headline, "\n")
+	return &model.Report{Answer: a, Inputs: []model.Input{{First: &first, Last: &first}}}
 }
 
 func (r *rig) Observe(*model.Report, bool, time.Time) bool { return false }
@@ -161,6 +165,25 @@ func TestFastPipeIsRarelyDiagnosed(t *testing.T) {
 	})
 }
 
+// Above fastPipe, current lines are diagnosed. Of older ones, only a sample is read, once a second.
+func TestFastPipeOfCurrentLines(t *testing.T) {
+	for age, isShown := range map[time.Duration]bool{time.Second: true, time.Hour: false} {
+		synctest.Test(t, func(t *testing.T) {
+			r := newRig(t.Context())
+			defer r.close()
+
+			var s *Status
+			for range 40 {
+				line := time.Now().Add(-age).Format(time.RFC3339) + "\n"
+				s = r.after(strings.Repeat(line, fastPipe/5/len(line)), 100*time.Millisecond)
+			}
+			if (s.Answer != nil) != isShown || !isShown && r.diagnoses.Load() > 4 {
+				t.Errorf("lines of %v ago: has an answer: %t, after %d diagnoses", age, s.Answer != nil, r.diagnoses.Load())
+			}
+		})
+	}
+}
+
 // While a live cluster stays as it is, its full buffer is seldom diagnosed. A change is still shown soon, also at a high rate of lines.
 func TestPreviewsShowChangeOfLiveCluster(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -203,7 +226,7 @@ func TestPauseOfLiveClusterIsLimited(t *testing.T) {
 			defer r.close()
 
 			r.after("one\n", checkEvery+time.Millisecond)
-			if r.after("two\n", want); r.diagnoses.Load() < 2 {
+			if r.after("two\n", want); !strings.HasSuffix(*r.lastRead.Load(), "two\n") {
 				t.Errorf("after %v: a pause of more than %v", took, want)
 			}
 			if s := r.after("", 2*time.Second-want); s.Answer.Headline != "one\ntwo\n" {
