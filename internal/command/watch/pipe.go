@@ -5,9 +5,13 @@ import (
 	"errors"
 	"io"
 	"os"
+	"runtime"
+	"time"
 
+	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/pipes"
+	"github.com/raftdiag/raftdiag/internal/command/pace"
 )
 
 // A pipeChunk is the result of one read from a pipe.
@@ -16,6 +20,13 @@ type pipeChunk struct {
 	data []byte
 	err  error // io.EOF at its end
 }
+
+// A program writes one line at a time, and a read for each costs half as much as all diagnoses. So lines may gather in the pipe, which holds
+// 64 KiB on Linux and may hold less elsewhere. After a burst there are no pauses for a tick, or the writer would have to wait.
+const (
+	pipePause = 10 * time.Millisecond
+	burstSize = 32 << 10
+)
 
 // readPipe reads a pipe until it ends. A blocked read is abandoned when ctx ends.
 func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
@@ -46,7 +57,20 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 			send(nil, errors.New("no standard input"))
 			return
 		}
-		pipes.Chunks(in)(send)
+
+		var lastBurst time.Time
+		for data, err := range pipes.Chunks(in) {
+			if !send(data, err) {
+				return
+			}
+
+			if len(data) >= burstSize {
+				lastBurst = time.Now()
+			}
+			if hasRoom := runtime.GOOS == "linux" && time.Since(lastBurst) > readEvery; hasRoom {
+				time.Sleep(pipePause)
+			}
+		}
 	}()
 }
 
@@ -61,6 +85,26 @@ func (f *fileSet) addChunk(a pipeChunk) bool {
 		}
 	}
 	return len(a.data) > 0
+}
+
+// hasReadBacklog reports whether the pipes have slowed down, or bring current lines. piped bytes have come since the last tick.
+func (w *watcher) hasReadBacklog(ctx context.Context, piped int, now time.Time) bool {
+	if piped < backlogRate {
+		return w.files.size() > 0
+	}
+
+	sample := w.files.snapshotOf(func(p *logFile) *logBuffer {
+		if !p.pipe || p.ended {
+			return nil
+		}
+		return p.tail(pace.SampleSize)
+	})
+	if len(sample) == 0 {
+		return true // all have just ended
+	}
+
+	r, _ := diagnose.Read(ctx, nil, w.optionsFor(sample)) // the diagnosis reports any error that lasts
+	return pace.IsCurrent(r, now)
 }
 
 // allPipesEnded reports whether no more input can arrive: all inputs are pipes at EOF.

@@ -54,7 +54,7 @@ const (
 	scanEvery   = 2 * time.Second
 	scanTimes   = 20               // the pause after a scan, as a multiple of its duration
 	backlogWait = 30 * time.Second // how long the first diagnosis waits for a pipe's backlog
-	backlogRate = 1 << 17          // bytes per tick from which piped input counts as a backlog
+	backlogRate = 1 << 17          // bytes per tick from which piped input may be a backlog
 )
 
 func (l *diagnosis) hasVerdict() bool { return l != nil && l.Report != nil && l.Report.Verdict != nil }
@@ -136,8 +136,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 				scan = time.Now().Add(max(scanEvery, scanTimes*time.Since(now)))
 			}
 
-			hasSlowed := !isCaughtUp && piped < backlogRate && w.files.size() > 0
-			isCaughtUp = isCaughtUp || hasSlowed || now.Sub(begun) > backlogWait
+			isCaughtUp = isCaughtUp || now.Sub(begun) > backlogWait || w.hasReadBacklog(ctx, piped, now)
 			if came {
 				w.isPreviewed = false
 				w.silence.noteArrival(now, w.healthySince)

@@ -1,0 +1,88 @@
+package watch
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"runtime"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// A pipe above backlogRate is diagnosed at once if its lines are current, and otherwise waits for the end of its backlog.
+func TestBusyPipeIsNoBacklog(t *testing.T) {
+	const statement = `{"time":%q,"msg":"sending message","node":1,"peer":2,"type":"AppendEntries","term":1}` + "\n"
+	for name, c := range map[string]struct {
+		ages        []time.Duration
+		isDiagnosed bool
+	}{
+		"current":              {[]time.Duration{time.Second}, true},
+		"old":                  {[]time.Duration{time.Hour}, false},
+		"of another time zone": {[]time.Duration{-time.Hour}, false},
+		"one node is behind":   {[]time.Duration{time.Hour, 0}, false},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+			defer cancel()
+
+			in, out := io.Pipe()
+			defer in.Close()
+			go func() {
+				defer out.Close()
+				for tick := time.Tick(readEvery / 4); ; {
+					var lines string
+					for _, age := range c.ages {
+						lines += fmt.Sprintf(statement, time.Now().Add(-age).Format(time.RFC3339Nano))
+					}
+					_, _ = io.WriteString(out, strings.Repeat(lines, backlogRate/2/len(lines)))
+
+					select {
+					case <-tick:
+					case <-ctx.Done():
+						return
+					}
+				}
+			}()
+
+			isDiagnosed := false
+			Run(ctx, Options{Inputs: []string{"-"}, Stdin: in}, func(Update) bool {
+				isDiagnosed = true
+				return false
+			})
+			if isDiagnosed != c.isDiagnosed {
+				t.Errorf("%s: diagnosed within 2 s: %t", name, isDiagnosed)
+			}
+		})
+	}
+}
+
+// Single lines are read at intervals, but those that follow a burst do not hold up their writer. The clock is simulated.
+func TestPipeIsReadAtIntervals(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("only there is a pipe known to have room")
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		in, out := io.Pipe()
+		go Run(t.Context(), Options{Inputs: []string{"-"}, Stdin: in}, func(Update) bool { return true })
+		defer out.Close()
+
+		timeLines := func(first string) time.Duration {
+			_, _ = io.WriteString(out, first)
+			began := time.Now()
+			for range 10 {
+				_, _ = io.WriteString(out, "a line\n")
+			}
+			return time.Since(began)
+		}
+
+		if took := timeLines("a line\n"); took != 10*pipePause {
+			t.Errorf("single lines took %v", took)
+		}
+		if took := timeLines(strings.Repeat("a line\n", burstSize/4)); took != 0 {
+			t.Errorf("after a burst, they took %v", took)
+		}
+	})
+}
