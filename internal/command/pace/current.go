@@ -7,8 +7,11 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// SampleSize is how many of the newest bytes of a fast pipe are read for [IsCurrent]. No preview reads less.
-const SampleSize = 128 << 10
+// The newest bytes of a fast pipe are read for [IsCurrent]. No preview reads fewer.
+const (
+	SampleSize  = 128 << 10
+	SampleEvery = time.Second
+)
 
 // mostDelay allows for a log shipper that flushes once a second, and for clocks that differ a little.
 const mostDelay = 3 * time.Second

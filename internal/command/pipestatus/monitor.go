@@ -135,7 +135,6 @@ const (
 	// and its present state is soon outdated.
 	fastPipe      = Hold / 8
 	fastPipePause = time.Minute
-	sampleEvery   = time.Second
 )
 
 // keepDiagnosing diagnoses or previews the tail whenever it has changed and that is due, until ctx ends.
@@ -157,7 +156,7 @@ func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
 		isFast := float64(total-older.total)/now.Sub(older.at).Seconds() >= fastPipe // a busy machine checks late
 		older, newer = newer, check{total, now}
 
-		if isFast && !isLive && now.Sub(sampled) >= sampleEvery {
+		if isFast && !isLive && now.Sub(sampled) >= pace.SampleEvery {
 			sampled, isLive = now, pace.IsCurrent(m.diagnoseNewest(ctx, v, pace.SampleSize), now)
 		}
 

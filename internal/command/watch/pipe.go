@@ -22,10 +22,11 @@ type pipeChunk struct {
 }
 
 // A program writes one line at a time, and a read for each costs half as much as all diagnoses. So lines may gather in the pipe, which holds
-// 64 KiB on Linux and may hold less elsewhere. After a burst there are no pauses for a tick, or the writer would have to wait.
+// 64 KiB on Linux and may hold less elsewhere. After a burst there are no pauses for a while, or the writer would have to wait.
 const (
-	pipePause = 10 * time.Millisecond
-	burstSize = 32 << 10
+	pipePause  = 10 * time.Millisecond
+	burstSize  = 32 << 10
+	afterBurst = time.Second
 )
 
 // readPipe reads a pipe until it ends. A blocked read is abandoned when ctx ends.
@@ -67,7 +68,7 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 			if len(data) >= burstSize {
 				lastBurst = time.Now()
 			}
-			if hasRoom := runtime.GOOS == "linux" && time.Since(lastBurst) > readEvery; hasRoom {
+			if hasRoom := runtime.GOOS == "linux" && time.Since(lastBurst) > afterBurst; hasRoom {
 				time.Sleep(pipePause)
 			}
 		}
@@ -92,6 +93,10 @@ func (w *watcher) hasReadBacklog(ctx context.Context, piped int, now time.Time) 
 	if piped < backlogRate {
 		return w.files.size() > 0
 	}
+	if now.Sub(w.sampled) < pace.SampleEvery {
+		return false
+	}
+	w.sampled = now
 
 	sample := w.files.snapshotOf(func(p *logFile) *logBuffer {
 		if !p.pipe || p.ended {

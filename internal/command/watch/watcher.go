@@ -69,6 +69,7 @@ type watcher struct {
 	dirty        bool // lines have arrived since the newest diagnosis
 	isPreviewed  bool // none has since the newest preview
 	schedule     pace.Schedule
+	sampled      time.Time // when the pipes were last read for the end of their backlog
 	silence      silenceDetector
 	healthySince time.Time // since when no incident is open; zero if one is
 	wasStable    bool      // as reported in the newest update
