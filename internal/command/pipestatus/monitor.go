@@ -160,14 +160,17 @@ func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
 			sampled, isLive = now, pace.IsCurrent(m.diagnoseNewest(ctx, v, pace.SampleSize), now)
 		}
 
-		switch {
-		case isFast && !isLive && now.Sub(ended) < fastPipePause:
-		case total > diagnosed && schedule.IsDiagnosisDue(now):
-			m.diagnose(ctx, v, &schedule)
-			diagnosed, previewed, ended = total, total, time.Now()
-		case total > previewed && schedule.IsPreviewDue(now):
+		if isFast && !isLive && now.Sub(ended) < fastPipePause {
+			continue
+		}
+
+		if total > previewed && schedule.IsPreviewDue(now) && !schedule.IsDiagnosisDue(now) {
 			m.preview(ctx, v, &schedule)
 			previewed = total
+		}
+		if total > diagnosed && schedule.IsDiagnosisDue(time.Now()) { // also right after a preview that shows a change
+			m.diagnose(ctx, v, &schedule)
+			diagnosed, previewed, ended = total, total, time.Now()
 		}
 	}
 }

@@ -51,7 +51,6 @@ type rig struct {
 	*Monitor
 	pipe                     *io.PipeWriter
 	diagnoses, fullDiagnoses atomic.Int64
-	lastRead                 atomic.Pointer[string] // by a diagnosis or a preview
 
 	mu     sync.Mutex
 	status *Status // nil while hidden
@@ -81,7 +80,6 @@ func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 		a.State = model.Down
 	}
 
-	r.lastRead.Store(&a.Headline)
 	first, _, _ := strings.Cut(a.Headline, "\n")
 	return &model.Report{Answer: a, Inputs: []model.Input{{First: &first, Last: &first}}}
 }
@@ -214,25 +212,25 @@ func TestPreviewsShowChangeOfLiveCluster(t *testing.T) {
 	})
 }
 
-// A diagnosis that had to wait for a processor does not put off the next one by a multiple of that wait. After a cheap one, the next
-// lines are read within four times its cost.
+// A diagnosis that had to wait for a processor does not put off the next one by a multiple of that wait. After a cheap one, a change
+// is diagnosed within four times its cost.
 func TestPauseOfLiveClusterIsLimited(t *testing.T) {
 	const cpu = 100 * time.Millisecond
 	for took, want := range map[time.Duration]time.Duration{cpu: 400 * time.Millisecond, 6 * time.Second: 2 * time.Second} {
-		synctest.Test(t, func(t *testing.T) {
-			r := newRigWith(t.Context(), func() func() pace.Cost {
-				return func() pace.Cost { return pace.Cost{At: time.Now(), Took: took, CPU: cpu} }
-			})
-			defer r.close()
+		for text, limit := range map[string]time.Duration{"down\n": want, "no change\n": 2 * time.Second} {
+			synctest.Test(t, func(t *testing.T) {
+				r := newRigWith(t.Context(), func() func() pace.Cost {
+					return func() pace.Cost { return pace.Cost{At: time.Now(), Took: took, CPU: cpu} }
+				})
+				defer r.close()
 
-			r.after("one\n", checkEvery+time.Millisecond)
-			if r.after("two\n", want); !strings.HasSuffix(*r.lastRead.Load(), "two\n") {
-				t.Errorf("after %v: a pause of more than %v", took, want)
-			}
-			if s := r.after("", 2*time.Second-want); s.Answer.Headline != "one\ntwo\n" {
-				t.Errorf("after %v: %q is still shown 2 s later", took, s.Answer.Headline)
-			}
-		})
+				r.after("one\n", checkEvery+time.Millisecond)
+				r.after(text, limit)
+				if r.Monitor.status().Answer.Headline != "one\n"+text {
+					t.Errorf("after %v: %q waits for more than %v", took, text, limit)
+				}
+			})
+		}
 	}
 }
 
