@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"runtime"
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
@@ -20,14 +19,6 @@ type pipeChunk struct {
 	data []byte
 	err  error // io.EOF at its end
 }
-
-// A program writes one line at a time, and a read for each costs half as much as all diagnoses. So lines may gather in the pipe, which holds
-// 64 KiB on Linux and may hold less elsewhere. After a burst there are no pauses for a while, or the writer would have to wait.
-const (
-	pipePause  = 10 * time.Millisecond
-	burstSize  = 32 << 10
-	afterBurst = time.Second
-)
 
 // readPipe reads a pipe until it ends. A blocked read is abandoned when ctx ends.
 func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
@@ -58,20 +49,7 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 			send(nil, errors.New("no standard input"))
 			return
 		}
-
-		var lastBurst time.Time
-		for data, err := range pipes.Chunks(in) {
-			if !send(data, err) {
-				return
-			}
-
-			if len(data) >= burstSize {
-				lastBurst = time.Now()
-			}
-			if hasRoom := runtime.GOOS == "linux" && time.Since(lastBurst) > afterBurst; hasRoom {
-				time.Sleep(pipePause)
-			}
-		}
+		pipes.Batches(in, pipes.Capacity(in))(send)
 	}()
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"runtime"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -56,33 +55,4 @@ func TestBusyPipeIsNoBacklog(t *testing.T) {
 			}
 		})
 	}
-}
-
-// Single lines are read at intervals, but those that follow a burst do not hold up their writer. The clock is simulated.
-func TestPipeIsReadAtIntervals(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("only there is a pipe known to have room")
-	}
-
-	synctest.Test(t, func(t *testing.T) {
-		in, out := io.Pipe()
-		go Run(t.Context(), Options{Inputs: []string{"-"}, Stdin: in}, func(Update) bool { return true })
-		defer out.Close()
-
-		timeLines := func(first string) time.Duration {
-			_, _ = io.WriteString(out, first)
-			began := time.Now()
-			for range 10 {
-				_, _ = io.WriteString(out, "a line\n")
-			}
-			return time.Since(began)
-		}
-
-		if took := timeLines("a line\n"); took != 10*pipePause {
-			t.Errorf("single lines took %v", took)
-		}
-		if took := timeLines(strings.Repeat("a line\n", burstSize/4)); took != 0 {
-			t.Errorf("after a burst, they took %v", took)
-		}
-	})
 }

@@ -1,0 +1,52 @@
+package pipes
+
+import (
+	"io"
+	"os"
+	"runtime"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// Single lines are read at intervals, but not if the pipe may fill up. The clock is simulated.
+func TestBatchesPauseOnlyWithRoom(t *testing.T) {
+	const line = "a line\n"
+	for _, c := range []struct {
+		capacity int
+		first    string
+		want     time.Duration
+	}{
+		{64 << 10, line, 2 * pause},
+		{64 << 10, strings.Repeat(line, 5000), 0},
+		{8 << 10, strings.Repeat(line, 600), 0},
+		{0, line, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			began, got := time.Now(), ""
+			for data := range Batches(io.MultiReader(strings.NewReader(c.first), strings.NewReader(line)), c.capacity) {
+				got += string(data)
+			}
+			if took := time.Since(began); took != c.want || got != c.first+line {
+				t.Errorf("%d bytes in a pipe of %d: got %d in %v", len(c.first+line), c.capacity, len(got), took)
+			}
+		})
+	}
+}
+
+func TestCapacity(t *testing.T) {
+	in, out, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	defer out.Close()
+
+	if got := Capacity(in); (got > 0) != (runtime.GOOS == "linux") {
+		t.Errorf("a pipe holds %d bytes", got)
+	}
+	if got := Capacity(strings.NewReader("text")); got != 0 {
+		t.Errorf("a string holds %d bytes", got)
+	}
+}
