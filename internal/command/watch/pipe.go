@@ -49,7 +49,7 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 			send(nil, errors.New("no standard input"))
 			return
 		}
-		pipes.Batches(in, pipes.Capacity(in))(send)
+		pipes.Batches(in, capacityOf(in))(send)
 	}()
 }
 

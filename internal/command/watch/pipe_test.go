@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
+	"runtime"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -54,5 +56,21 @@ func TestBusyPipeIsNoBacklog(t *testing.T) {
 				t.Errorf("%s: diagnosed within 2 s: %t", name, isDiagnosed)
 			}
 		})
+	}
+}
+
+func TestPipeCapacity(t *testing.T) {
+	in, out, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	defer out.Close()
+
+	if got := capacityOf(in); (got > 0) != (runtime.GOOS == "linux") {
+		t.Errorf("a pipe holds %d bytes", got)
+	}
+	if got := capacityOf(strings.NewReader("text")); got != 0 {
+		t.Errorf("a string holds %d bytes", got)
 	}
 }

@@ -12,7 +12,7 @@ const (
 )
 
 // Batches is [Chunks] for a reader that may miss the last milliseconds before it is stopped. It saves a read for each line that a live
-// program writes. capacity is that of [Capacity].
+// program writes. capacity is how many bytes can wait in the pipe, or 0 if that is unknown.
 func Batches(in io.Reader, capacity int) iter.Seq2[[]byte, error] {
 	return func(yield func([]byte, error) bool) {
 		var lastBurst time.Time

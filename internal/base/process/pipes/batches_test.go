@@ -2,8 +2,6 @@ package pipes
 
 import (
 	"io"
-	"os"
-	"runtime"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -32,21 +30,5 @@ func TestBatchesPauseOnlyWithRoom(t *testing.T) {
 				t.Errorf("%d bytes in a pipe of %d: got %d in %v", len(c.first+line), c.capacity, len(got), took)
 			}
 		})
-	}
-}
-
-func TestCapacity(t *testing.T) {
-	in, out, err := os.Pipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer in.Close()
-	defer out.Close()
-
-	if got := Capacity(in); (got > 0) != (runtime.GOOS == "linux") {
-		t.Errorf("a pipe holds %d bytes", got)
-	}
-	if got := Capacity(strings.NewReader("text")); got != 0 {
-		t.Errorf("a string holds %d bytes", got)
 	}
 }

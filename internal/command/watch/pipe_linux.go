@@ -1,4 +1,4 @@
-package pipes
+package watch
 
 import (
 	"io"
@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Capacity returns how many bytes can wait in a pipe, or 0 if that is unknown or in is no pipe.
-func Capacity(in io.Reader) int {
+// capacityOf returns how many bytes can wait in a pipe, or 0 if that is unknown or in is no pipe.
+func capacityOf(in io.Reader) int {
 	f, ok := in.(*os.File)
 	if !ok {
 		return 0
