@@ -30,7 +30,8 @@ func main() {
 	lacksFlag := isAlone && (*id == 0 || *data == "" || len(addresses) < clusterSize)
 	isUnknownNode := *id < 0 || *id > max(clusterSize, len(addresses))
 	isUnknownMode := *reads != "local" && *reads != "linearizable"
-	if flag.NArg() > 0 || isUnknownNode || isUnknownMode || lacksFlag || snapshotEntries < 1 {
+	hasBadValue := isUnknownNode || isUnknownMode || snapshotEntries < 1
+	if flag.NArg() > 0 || hasBadValue || lacksFlag {
 		flag.Usage()
 		os.Exit(2)
 	}
