@@ -18,6 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/internal/command/pace"
 	"github.com/raftdiag/raftdiag/internal/command/pipestatus"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/internal/command/watch"
@@ -79,6 +80,11 @@ func (l *statusLine) Diagnose(ctx context.Context, lines, head []byte) *model.Re
 		return redact.Copy(q.Redactor, r)
 	}
 	return redact.ShownReport(r)
+}
+
+// IsCurrent reports whether lines have just been written.
+func (l *statusLine) IsCurrent(ctx context.Context, lines, head []byte) bool {
+	return pace.IsCurrent(l.Diagnose(ctx, lines, head), time.Now())
 }
 
 // diagnosePiped returns the report on q, or nil. The final analysis reports any error that lasts.

@@ -26,10 +26,13 @@ type Status struct {
 	Quiet time.Duration // since the last of them, or since the start
 }
 
-// A Viewer diagnoses the lines of a pipe, and shows the results. Show may run concurrently with Diagnose and Observe.
+// A Viewer diagnoses the lines of a pipe, and shows the results. Show may run concurrently with the other methods.
 type Viewer interface {
 	// Diagnose returns the report on whole lines, or nil. If the stream has earlier lines, head has its first bytes. Otherwise it is nil.
 	Diagnose(ctx context.Context, lines, head []byte) *model.Report
+
+	// IsCurrent reports whether a sample of the newest lines has just been written, as [pace.IsCurrent] defines it.
+	IsCurrent(ctx context.Context, lines, head []byte) bool
 
 	// Observe takes each report on all the held lines, which have shown its findings since seen. It reports whether a change
 	// waits for the next such report.
@@ -157,7 +160,8 @@ func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
 		older, newer = newer, check{total, now}
 
 		if isFast && !isLive && now.Sub(sampled) >= pace.SampleEvery {
-			sampled, isLive = now, pace.IsCurrent(m.diagnoseNewest(ctx, v, pace.SampleSize), now)
+			lines, head := m.copyNewest(pace.SampleSize)
+			sampled, isLive = now, v.IsCurrent(ctx, lines, head)
 		}
 
 		if isFast && !isLive && now.Sub(ended) < fastPipePause {
@@ -203,20 +207,15 @@ func (m *Monitor) diagnose(ctx context.Context, v Viewer, schedule *pace.Schedul
 
 func (m *Monitor) preview(ctx context.Context, v Viewer, schedule *pace.Schedule) {
 	cost := m.measure()
-	r := m.diagnoseNewest(ctx, v, max(int(min(m.status().Bytes, Hold))/pace.PreviewShare, pace.SampleSize))
+	lines, head := m.copyNewest(max(int(min(m.status().Bytes, Hold))/pace.PreviewShare, pace.SampleSize))
+	r := v.Diagnose(ctx, lines, head)
 	schedule.NotePreview(r, cost(), time.Now())
 }
 
-// diagnoseNewest returns the report on the whole lines among the newest size bytes, or nil.
-func (m *Monitor) diagnoseNewest(ctx context.Context, v Viewer, size int) *model.Report {
+func (m *Monitor) copyNewest(size int) (lines, head []byte) {
 	m.mu.Lock()
-	lines, head := m.tail.copyLines(size)
-	m.mu.Unlock()
-
-	if len(lines) == 0 {
-		return nil
-	}
-	return v.Diagnose(ctx, lines, head)
+	defer m.mu.Unlock()
+	return m.tail.copyLines(size)
 }
 
 // sleep waits for d, and reports whether ctx is still running.

@@ -51,6 +51,7 @@ type rig struct {
 	*Monitor
 	pipe                     *io.PipeWriter
 	diagnoses, fullDiagnoses atomic.Int64
+	sampledBytes             atomic.Int64
 
 	mu     sync.Mutex
 	status *Status // nil while hidden
@@ -67,7 +68,7 @@ func measureOnClock() func() pace.Cost {
 	return func() pace.Cost { return pace.Cost{At: began, Took: time.Since(began), CPU: time.Since(began)} }
 }
 
-// Diagnose gives DOWN if the last line says so. The first line may be the time of all.
+// Diagnose gives DOWN if the last line says so.
 func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 	r.diagnoses.Add(1)
 	time.Sleep(fullCost * time.Duration(len(lines)) / Hold)
@@ -79,9 +80,14 @@ func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 	if bytes.HasSuffix(lines, []byte("down\n")) {
 		a.State = model.Down
 	}
+	return &model.Report{Answer: a}
+}
 
-	first, _, _ := strings.Cut(a.Headline, "\n")
-	return &model.Report{Answer: a, Inputs: []model.Input{{First: &first, Last: &first}}}
+// IsCurrent takes the first line for the time of all.
+func (r *rig) IsCurrent(_ context.Context, lines, _ []byte) bool {
+	r.sampledBytes.Add(int64(len(lines)))
+	first, _, _ := strings.Cut(string(lines), "\n")
+	return pace.IsCurrent(&model.Report{Inputs: []model.Input{{First: &first, Last: &first}}}, time.Now())
 }
 
 func (r *rig) Observe(*model.Report, bool, time.Time) bool { return false }
@@ -175,8 +181,11 @@ func TestFastPipeOfCurrentLines(t *testing.T) {
 				line := time.Now().Add(-age).Format(time.RFC3339) + "\n"
 				s = r.after(strings.Repeat(line, fastPipe/5/len(line)), 100*time.Millisecond)
 			}
-			if (s.Answer != nil) != isShown || !isShown && r.diagnoses.Load() > 4 {
-				t.Errorf("lines of %v ago: has an answer: %t, after %d diagnoses", age, s.Answer != nil, r.diagnoses.Load())
+			if n := r.diagnoses.Load(); (s.Answer != nil) != isShown || !isShown && n > 0 {
+				t.Errorf("lines of %v ago: has an answer: %t, after %d diagnoses", age, s.Answer != nil, n)
+			}
+			if n := r.sampledBytes.Load(); n > 4*pace.SampleSize {
+				t.Errorf("lines of %v ago: %d bytes were sampled in 4 s", age, n)
 			}
 		})
 	}
