@@ -73,6 +73,19 @@ func (t MessageType) String() string {
 // MessageTypeByName reads a type by its name in raftpb or eraftpb, or by its
 // number.
 func MessageTypeByName(s string) (MessageType, bool) {
+	switch s { // nearly all messages are of these types, and this is faster than the map
+	case "MsgApp":
+		return MsgApp, true
+	case "MsgAppResp":
+		return MsgAppResp, true
+	case "MsgHeartbeat":
+		return MsgHeartbeat, true
+	case "MsgHeartbeatResp":
+		return MsgHeartbeatResp, true
+	case "MsgProp":
+		return MsgProp, true
+	}
+
 	if t, ok := messageByName[s]; ok {
 		return t, true
 	}

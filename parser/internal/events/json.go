@@ -248,11 +248,11 @@ func (p *Reader) decodePlain(b []byte, e *model.Event) decodeResult {
 			i = next
 
 		case asCall:
-			next := scan.SkipValue(b, i, 0)
+			next := p.calls.skip(b, i)
 			if next < 0 || c != '{' || e.Kind != model.Called {
 				return unusual
 			}
-			e.Trace.Call = new(string(b[i:next]))
+			e.Trace.Call = p.calls.clone(b[i:next])
 			i = next
 
 		case asTracer: // once for each start of a node
@@ -377,7 +377,7 @@ func (p *Reader) decodePlain(b []byte, e *model.Event) decodeResult {
 					return unusual
 				}
 			case asType:
-				e.Type, ok = typeNamed(word)
+				e.Type, ok = model.MessageTypeByName(string(word))
 			case asGroup:
 				// Consecutive lines usually share a group.
 				if string(word) != p.lastGroup {
@@ -543,6 +543,8 @@ func kindAhead(b []byte, i int) (model.Kind, bool) {
 // kindNamed is model.KindByName with the frequent kinds first.
 func kindNamed(b []byte) (model.Kind, bool) {
 	switch string(b) {
+	case "call":
+		return model.Called, true
 	case "sent":
 		return model.Sent, true
 	case "received":
@@ -573,23 +575,6 @@ func kindNamed(b []byte) (model.Kind, bool) {
 		return model.Applied, true
 	}
 	return model.KindByName(string(b))
-}
-
-// typeNamed is model.MessageTypeByName with the frequent types first.
-func typeNamed(b []byte) (model.MessageType, bool) {
-	switch string(b) {
-	case "MsgApp":
-		return model.MsgApp, true
-	case "MsgAppResp":
-		return model.MsgAppResp, true
-	case "MsgHeartbeat":
-		return model.MsgHeartbeat, true
-	case "MsgHeartbeatResp":
-		return model.MsgHeartbeatResp, true
-	case "MsgProp":
-		return model.MsgProp, true
-	}
-	return model.MessageTypeByName(string(b))
 }
 
 // digits reads an unsigned integer of at most 19 digits at i. next is the index after it, or -1 if there is no such integer.

@@ -18,6 +18,7 @@ type Reader struct {
 
 	jsonClock stamp.JSONClock
 	sites     siteCache
+	calls     callReader
 	lastGroup string
 	firstKey  keyStep // root of the key trie
 	keySteps  int     // size of the trie
