@@ -59,13 +59,10 @@ type Call struct {
 	Site     *model.Location // may be nil
 
 	Op          Op
-	Method      string // empty if it is named like Op
 	State       *State // afterwards; nil for an access to a Ready, and after a panic
 	Conf        *Conf  // afterwards, if the call may change it
 	Boot        *Boot  // of New
 	Message     *Message
-	Polls       uint64
-	Peer        model.NodeID
 	HasFailed   bool
 	IsPanicking bool
 	IsOutlived  bool // of Drop: a peer ran for another election timeout, so the whole cluster was not shutting down
@@ -75,18 +72,14 @@ type Call struct {
 	// IsCheckpoint is set if the line only repeats an earlier call that the trace lacks, with the state of a later time.
 	IsCheckpoint bool
 
+	isLate  bool   // the program got its result before the line was written
 	IsLight bool   // the access is to the work that advancing the Ready returned
 	Number  uint64 // of that Ready
-	Part    Part
 
-	// What Storage held of the Ready with the number StoredFor. Each may be nil.
-	StoredFor       uint64
-	StoredLog       *StoredLog
-	StoredHardState *HardState
-	StoredConf      *Conf
-
-	// These are never nil. Most calls have none of their fields, and then share an empty value, which halves the size of a call.
+	// These are never nil. Most calls have none of their fields, and then share an empty value, which makes a call much smaller.
+	*Arguments
 	*Work
+	*Stored
 	*Details
 	*Trouble
 
@@ -97,11 +90,26 @@ type Call struct {
 	node          model.NodeID
 	lineInProcess uint64
 	writtenAt     model.Stamp // after Time if it is late
-	isLate        bool        // the program got its result before the line was written
 	state         State       // to which State points, which saves an allocation
 	record        *Record     // nil unless the line is a well-formed one
 	raw           string      // its JSON, if the trace keeps that
 	room          *room       // nil unless it is borrowed
+}
+
+// Arguments are those of a call, apart from a message.
+type Arguments struct {
+	Method string // empty if it is named like Op
+	Part   Part
+	Polls  uint64
+	Peer   model.NodeID
+}
+
+// Stored is what Storage held of the Ready with the number StoredFor. The other fields may be nil.
+type Stored struct {
+	StoredFor       uint64
+	StoredLog       *StoredLog
+	StoredHardState *HardState
+	StoredConf      *Conf
 }
 
 // Work is what a Ready, or advancing one, asks the program to do.

@@ -16,6 +16,8 @@ type cursor struct {
 	spare   *Call // a borrowed one, to be overwritten; may be nil
 	room    room  // for an owned one
 
+	recent [256]*Instance // by the low bits of their numbers, which saves most lookups in a map
+
 	spool    *spool
 	segment  *segment
 	later    []*segment
@@ -46,7 +48,7 @@ func (r *cursor) advance() bool {
 	}
 
 	c := r.call
-	c.Instance = r.process.instances[c.instance]
+	c.Instance = r.findInstance(c.instance)
 	r.ordinal++
 
 	if clock := &r.process.clock; clock.offset != 0 || clock.floors != nil {
@@ -55,6 +57,15 @@ func (r *cursor) advance() bool {
 		c.writtenAt = max(c.writtenAt+clock.offset, c.Time)
 	}
 	return true
+}
+
+// findInstance returns the instance of the process with a number, or nil.
+func (r *cursor) findInstance(number uint64) *Instance {
+	n := &r.recent[uint8(number)]
+	if *n == nil || (*n).numberInProcess != number {
+		*n = r.process.instances[number]
+	}
+	return *n
 }
 
 // read returns the call of the next line, or nil. It skips the checkpoints within a window.

@@ -15,7 +15,9 @@ type decoder struct {
 
 	// These hold the parts of the last call.
 	call       Call
+	arguments  Arguments
 	work       Work
+	stored     Stored
 	details    Details
 	trouble    Trouble
 	boot       Boot
@@ -33,7 +35,9 @@ type decoder struct {
 func (d *decoder) decode(text string) *Call {
 	d.scanner = scanner{text: text}
 	d.work, d.details, d.trouble = Work{}, Details{}, Trouble{}
+	d.arguments, d.stored = Arguments{}, Stored{}
 	d.call = Call{}
+	d.call.Arguments, d.call.Stored = &d.arguments, &d.stored
 	d.call.Work, d.call.Details, d.call.Trouble = &d.work, &d.details, &d.trouble
 	d.boot = Boot{}
 	d.started = 0

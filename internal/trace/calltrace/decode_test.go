@@ -174,7 +174,7 @@ func (c *comparison) compare(t *testing.T, text string) bool {
 
 func (c *comparison) decodeSlowly(text string) *Call {
 	var (
-		call    = Call{Work: &Work{}, Details: &Details{}, Trouble: &Trouble{}}
+		call    = Call{Arguments: &Arguments{}, Work: &Work{}, Stored: &Stored{}, Details: &Details{}, Trouble: &Trouble{}}
 		boot    Boot
 		tick    uint64
 		others  = map[string]gjson.Result{}

@@ -52,6 +52,9 @@ type Instance struct {
 // An indexRange includes both ends.
 type indexRange struct{ first, last model.Index }
 
+// Number counts the instances of the trace from 0, in the order of their creation.
+func (n *Instance) Number() int { return n.number }
+
 // IsProvenPeer reports whether messages that no other instance could have sent connect n and o.
 func (n *Instance) IsProvenPeer(o *Instance) bool { return n.provenCluster == o.provenCluster }
 

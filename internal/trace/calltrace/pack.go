@@ -48,9 +48,9 @@ func shapeOf(c *Call) uint64 {
 	return bitIf(c.State != nil, hasState) |
 		bitIf(c.Message != nil, hasMessage) |
 		bitIf(lists > 0 || c.HardState != nil || c.Snapshot != nil || c.First != 0, hasWork) |
-		bitIf(c.Method != "" || c.Part != "" || c.Polls != 0 || c.Peer != 0, hasArguments) |
+		bitIf(*c.Arguments != Arguments{}, hasArguments) |
 		bitIf(names > 0 || numbers != 0 || c.IsAnonymous || c.isTeardown, hasDetails) |
-		bitIf(c.StoredFor != 0 || c.StoredLog != nil || c.StoredHardState != nil || c.StoredConf != nil, hasStored) |
+		bitIf(*c.Stored != Stored{}, hasStored) |
 		bitIf(c.Conf != nil, hasConf) |
 		bitIf(c.Boot != nil, hasBoot) |
 		bitIf(*c.Trouble != Trouble{}, hasTrouble) |
@@ -75,10 +75,15 @@ type dictionary struct {
 	locationNumbers map[locationKey]uint64
 	sitesByText     map[string]*Site
 
+	// These save most lookups in the maps. They have recent numbers, at an index that is cheap to compute.
+	recentWords, recentLocations [256]uint32
+
 	// The calls that lack a group of fields share these. Nothing may write to them.
-	noWork    Work
-	noDetails Details
-	noTrouble Trouble
+	noArguments Arguments
+	noWork      Work
+	noStored    Stored
+	noDetails   Details
+	noTrouble   Trouble
 }
 
 type locationKey struct {
@@ -91,6 +96,19 @@ const mostWords = 1 << 12
 
 // numberWord returns 0 for a new word if the dictionary is full.
 func (d *dictionary) numberWord(word string) uint64 {
+	hash := uint8(len(word))
+	if word != "" {
+		hash += 5*word[0] + 11*word[len(word)-1]
+	}
+
+	n := &d.recentWords[hash]
+	if *n == 0 || d.words[*n-1] != word {
+		*n = uint32(d.addWord(word))
+	}
+	return uint64(*n)
+}
+
+func (d *dictionary) addWord(word string) uint64 {
 	if n := d.wordNumbers[word]; n != 0 || len(d.words) == mostWords {
 		return n
 	}
@@ -109,7 +127,19 @@ func (d *dictionary) numberLocation(l *model.Location) uint64 {
 	if l == nil {
 		return 0
 	}
-	key := locationKey{l.File, l.Function, l.Line}
+
+	key := keyOfLocation(l)
+	n := &d.recentLocations[uint8(l.Line)]
+	if *n == 0 || keyOfLocation(d.locations[*n-1]) != key {
+		*n = uint32(d.addLocation(l))
+	}
+	return uint64(*n)
+}
+
+func keyOfLocation(l *model.Location) locationKey { return locationKey{l.File, l.Function, l.Line} }
+
+func (d *dictionary) addLocation(l *model.Location) uint64 {
+	key := keyOfLocation(l)
 	if n := d.locationNumbers[key]; n != 0 {
 		return n
 	}
@@ -209,7 +239,7 @@ func (p *packer) call(c *Call, previous model.Stamp) {
 		p.details(c.Details)
 	}
 	if shape&hasStored != 0 {
-		p.stored(c)
+		p.stored(c.Stored)
 	}
 	if shape&hasConf != 0 {
 		p.conf(c.Conf)
@@ -288,7 +318,7 @@ func (p *packer) conf(c *Conf) {
 	packNumbers(p, c.Outgoing)
 }
 
-func (p *packer) stored(c *Call) {
+func (p *packer) stored(c *Stored) {
 	p.put(c.StoredFor)
 	if l := c.StoredLog; p.putIf(l != nil) {
 		p.put(uint64(l.First), uint64(l.Last), uint64(l.Term))

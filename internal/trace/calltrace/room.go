@@ -4,7 +4,9 @@ import "github.com/raftdiag/raftdiag/model"
 
 // A room has the memory for the frequent parts of one unpacked call. A pass that only borrows its calls uses it again.
 type room struct {
+	arguments  []Arguments
 	works      []Work
+	stored     []Stored
 	details    []Details
 	hardStates []HardState
 	messages   []Message
@@ -14,7 +16,9 @@ type room struct {
 
 // vacate lets the next call overwrite the parts.
 func (r *room) vacate() {
+	r.arguments = r.arguments[:0]
 	r.works = r.works[:0]
+	r.stored = r.stored[:0]
 	r.details = r.details[:0]
 	r.hardStates = r.hardStates[:0]
 	r.messages = r.messages[:0]

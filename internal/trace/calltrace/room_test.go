@@ -32,7 +32,9 @@ func erasing(calls iter.Seq2[*Call, *Record]) iter.Seq2[*Call, *Record] {
 				return
 			}
 			if c != nil && c.Op != New && c.room != nil {
+				clear(c.room.arguments)
 				clear(c.room.works)
+				clear(c.room.stored)
 				clear(c.room.details)
 				clear(c.room.hardStates)
 				clear(c.room.messages)
@@ -64,7 +66,8 @@ func TestBorrowedCallsGiveSameEvents(t *testing.T) {
 		compared += len(want)
 
 		d := &trace.dictionary
-		if !reflect.DeepEqual([]any{d.noWork, d.noDetails, d.noTrouble}, []any{Work{}, Details{}, Trouble{}}) {
+		shared := []any{d.noArguments, d.noWork, d.noStored, d.noDetails, d.noTrouble}
+		if !reflect.DeepEqual(shared, []any{Arguments{}, Work{}, Stored{}, Details{}, Trouble{}}) {
 			t.Errorf("%s: a shared part is not empty", path)
 		}
 	}

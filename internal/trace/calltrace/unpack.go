@@ -87,6 +87,7 @@ func (u *unpacker) call(c *Call, previous model.Stamp) {
 	c.Number = u.number()
 	c.Op = Op(u.word())
 	c.Work, c.Details, c.Trouble = &u.noWork, &u.noDetails, &u.noTrouble
+	c.Arguments, c.Stored = &u.noArguments, &u.noStored
 
 	if shape&hasState != 0 {
 		c.State = &c.state
@@ -100,16 +101,13 @@ func (u *unpacker) call(c *Call, previous model.Stamp) {
 		c.Work = u.work()
 	}
 	if shape&hasArguments != 0 {
-		c.Method = u.word()
-		c.Part = Part(u.word())
-		c.Polls = u.number()
-		c.Peer = u.id()
+		c.Arguments = place(&u.room.arguments, Arguments{Method: u.word(), Part: Part(u.word()), Polls: u.number(), Peer: u.id()})
 	}
 	if shape&hasDetails != 0 {
 		c.Details = u.details()
 	}
 	if shape&hasStored != 0 {
-		u.stored(c)
+		c.Stored = u.stored()
 	}
 	if shape&hasConf != 0 {
 		c.Conf = new(u.conf())
@@ -216,15 +214,16 @@ func (u *unpacker) conf() (c Conf) {
 	return c
 }
 
-func (u *unpacker) stored(c *Call) {
-	c.StoredFor = u.number()
+func (u *unpacker) stored() *Stored {
+	s := place(&u.room.stored, Stored{StoredFor: u.number()})
 	if u.flag() {
-		c.StoredLog = &StoredLog{First: u.index(), Last: u.index(), Term: u.term()}
+		s.StoredLog = &StoredLog{First: u.index(), Last: u.index(), Term: u.term()}
 	}
-	c.StoredHardState = u.hardState()
+	s.StoredHardState = u.hardState()
 	if u.flag() {
-		c.StoredConf = new(u.conf())
+		s.StoredConf = new(u.conf())
 	}
+	return s
 }
 
 func (u *unpacker) boot() *Boot {
