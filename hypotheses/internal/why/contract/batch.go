@@ -129,7 +129,7 @@ func (n *node) addBatch(c *call) {
 		n.firstCommitBatch = cmp.Or(n.firstCommitBatch, b)
 	}
 
-	// Without accessors, all parts of a Ready count as taken at once, and an advance returns none.
+	// Without accessors, all parts of a Ready count as taken at once.
 	if n.HasAccessors() {
 		if len(n.openBatches) >= mostBatches {
 			n.pruneBatches()
@@ -145,7 +145,7 @@ func (n *node) addBatch(c *call) {
 	}
 
 	n.noteCreated(b)
-	if !n.HasAccessors() && !b.isLight() {
+	if !n.HasAccessors() {
 		n.takeAll(b)
 	}
 }
@@ -238,7 +238,7 @@ func (n *node) locate(b *batch, p calltrace.Part) *call {
 func (n *node) checkUnread() {
 	for _, b := range n.openBatches {
 		// The last batches may be cut off by a shutdown, or still be queued for another thread.
-		hasMovedOn := n.callCounts[calltrace.Ready] > b.readys+1 || n.timeoutsSince(b.moment) > 0
+		hasMovedOn := n.readys > b.readys+1 || n.timeoutsSince(b.moment) > 0
 		isGone := b.advancedBy != nil && b.advancedBy.Panic == ""
 		if b.isLight() { // it is never advanced, so only later calls show that the loop is done with it
 			isGone = hasMovedOn && (n.cluster.Gap == nil || n.lastLightNumber > b.Number)

@@ -85,7 +85,7 @@ func (n *node) checkOverdue() bool {
 
 	case n.holdsReady() && !hasResumed:
 		// In a program that does call it, another goroutine may be slow with this one.
-		isNeverCalled := n.callCounts[calltrace.Advance] == 0 && !n.IsResumed() && c.Waited >= longSilence
+		isNeverCalled := !n.hasCalled(calltrace.Advance) && !n.IsResumed() && c.Waited >= longSilence
 		n.omit(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.lastReady.sayNumber()}, n.lacks(ready, n.End)).because(c)
 
 	default:

@@ -53,16 +53,16 @@ type cluster struct {
 // A node is the model of one instance.
 type node struct {
 	*calltrace.Instance
-	cluster     *cluster
-	state       calltrace.State // during a check, before the call
-	conf        calltrace.Conf  // likewise
-	confShownBy *call           // the last call with a membership
-	callCounts  map[calltrace.Op]int
-	lastCallOf  map[calltrace.Op]*call
-	lastCall    *call // apart from its drop
-	panic       *call
-	lastOverdue *call
-	resumedBy   *call // the first progress of its loop since then
+	cluster       *cluster
+	state         calltrace.State // during a check, before the call
+	conf          calltrace.Conf  // likewise
+	confShownBy   *call           // the last call with a membership
+	ticks, readys int             // calls so far
+	lastCallOf    map[calltrace.Op]*call
+	lastCall      *call // apart from its drop
+	panic         *call
+	lastOverdue   *call
+	resumedBy     *call // the first progress of its loop since then
 
 	loopState
 	batchState
@@ -91,32 +91,48 @@ type Checker struct {
 	Names model.NodeNames
 
 	open    map[*calltrace.Cluster]*cluster // that have further calls
+	nodes   []*node                         // of those, by the numbers of their instances
 	results map[string]*Result
 }
 
 // Add takes the next call.
 func (k *Checker) Add(c *calltrace.Call) {
+	number := c.Instance.Number()
+	if number >= len(k.nodes) || k.nodes[number] == nil {
+		k.openCluster(c.Instance.Cluster)
+	}
+
+	n := k.nodes[number]
+	n.observe(c)
+	n.check(c)
+
+	g := n.cluster
+	g.calls++
+	if g.calls == g.Calls {
+		k.closeCluster(g)
+	}
+}
+
+func (k *Checker) openCluster(c *calltrace.Cluster) {
 	if k.open == nil {
 		k.open = map[*calltrace.Cluster]*cluster{}
 		k.results = map[string]*Result{}
 	}
 
-	key := c.Instance.Cluster
-	g := k.open[key]
-	if g == nil {
-		g = newCluster(key, k.Names)
-		k.open[key] = g
-		k.results[key.Name] = g.Result
+	g := newCluster(c, k.Names)
+	k.open[c], k.results[c.Name] = g, g.Result
+	for _, n := range g.nodes {
+		k.nodes = append(k.nodes, make([]*node, max(n.Number()+1-len(k.nodes), 0))...)
+		k.nodes[n.Number()] = n
 	}
+}
 
-	n := g.nodeOf[c.Instance]
-	n.observe(c)
-	n.check(c)
-
-	g.calls++
-	if g.calls == key.Calls {
-		g.checkEnd()
-		delete(k.open, key)
+// closeCluster follows the last call of g, and frees its memory.
+func (k *Checker) closeCluster(g *cluster) {
+	g.checkEnd()
+	delete(k.open, g.Cluster)
+	for _, n := range g.nodes {
+		k.nodes[n.Number()] = nil
 	}
 }
 
@@ -157,7 +173,6 @@ func newCluster(c *calltrace.Cluster, names model.NodeNames) *cluster {
 
 func newNode(g *cluster, in *calltrace.Instance) *node {
 	n := &node{Instance: in, cluster: g}
-	n.callCounts = map[calltrace.Op]int{}
 	n.callsBySite = map[*model.Location]int{}
 	n.lastCallOf = map[calltrace.Op]*call{}
 	n.lastTakeOf = map[channel]*call{}
@@ -192,15 +207,20 @@ func (n *node) check(c *call) {
 	n.checkOrder(c)
 	n.checkMembers(c)
 	n.checkElection(c)
-	returnsBatch := c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend
-	if returnsBatch && c.Panic == "" {
+	returnsLight := n.HasAccessors() && (c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend)
+	if (c.Op == calltrace.Ready || returnsLight) && c.Panic == "" {
 		n.addBatch(c)
 	}
 	if c.Panic != "" && n.panic == nil {
 		n.checkPanic(c)
 	}
 
-	n.callCounts[c.Op]++
+	switch c.Op {
+	case calltrace.Tick:
+		n.ticks++
+	case calltrace.Ready:
+		n.readys++
+	}
 	n.lastCall, n.lastCallOf[c.Op] = c, c
 	n.state = *cmp.Or(c.State, &n.state)
 	if c.Conf != nil {
@@ -234,14 +254,16 @@ func (g *cluster) checkEnd() {
 	}
 }
 
+func (n *node) hasCalled(op calltrace.Op) bool { return n.lastCallOf[op] != nil }
+
 func (n *node) now(c *call) moment {
-	return moment{c, n.callCounts[calltrace.Tick], n.callCounts[calltrace.Ready]}
+	return moment{c, n.ticks, n.readys}
 }
 
 // timeoutsSince returns the whole election timeouts since m, by the node's own ticks.
 func (n *node) timeoutsSince(m moment) int { return n.ticksSince(m) / n.ElectionTick }
 
-func (n *node) ticksSince(m moment) int { return n.callCounts[calltrace.Tick] - m.ticks }
+func (n *node) ticksSince(m moment) int { return n.ticks - m.ticks }
 
 func (n *node) sayTicksSince(m moment) say.Value { return say.TicksSince(m.call, n.ticksSince(m)) }
 

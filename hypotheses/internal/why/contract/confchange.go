@@ -64,7 +64,7 @@ func (n *node) checkChangesApplied(others []*node) {
 	skipper := n
 	for skipper.unappliedChanges == 0 {
 		old := n.cluster.nodeOf[skipper.Previous]
-		if !old.hasStarted() || !old.conf.Equal(n.conf) || skipper.callCounts[calltrace.ApplyConfChange] > 0 {
+		if !old.hasStarted() || !old.conf.Equal(n.conf) || skipper.hasCalled(calltrace.ApplyConfChange) {
 			return
 		}
 		skipper = old
@@ -85,7 +85,7 @@ func (n *node) checkChangesApplied(others []*node) {
 
 // hasMovedPast reports whether the program is done with entry i of b. Another thread may apply it a little later.
 func (n *node) hasMovedPast(b *batch, i index) bool {
-	return n.state.Applied >= i && (n.callCounts[calltrace.Ready] > b.readys+2 || n.livedAfter(b.call) > longSilence)
+	return n.state.Applied >= i && (n.readys > b.readys+2 || n.livedAfter(b.call) > longSilence)
 }
 
 // weighSkippedChange tells a change that n forgot from one that it rejected, which is legal if every node does so.
@@ -119,7 +119,7 @@ func (n *node) hasWaitingJoiner() bool {
 func (n *node) checkReplayedChanges() {
 	b := n.replayed
 	old := n.cluster.nodeOf[n.Previous]
-	if b == nil || !old.hasStarted() || n.callCounts[calltrace.ApplyConfChange] > 0 || n.conf.Equal(old.conf) {
+	if b == nil || !old.hasStarted() || n.hasCalled(calltrace.ApplyConfChange) || n.conf.Equal(old.conf) {
 		return
 	}
 

@@ -33,6 +33,7 @@ type loopState struct {
 	polls           uint64
 	callsBySite     map[*model.Location]int
 	busiestCall     *call // at the most frequent site
+	busiestCount    int   // of the calls there
 }
 
 var (
@@ -106,11 +107,14 @@ func (n *node) checkPendingWork(c *call) {
 // countSite finds the line that makes the most calls, which is presumably in the loop.
 func (n *node) countSite(c *call) {
 	polls := max(n.polls, c.Polls) // one line of has_ready stands for many calls
-	n.callsBySite[c.Site] += max(1, int(polls-n.polls))
-	n.polls = polls
+	count := n.callsBySite[c.Site] + max(1, int(polls-n.polls))
+	n.callsBySite[c.Site], n.polls = count, polls
 
-	if n.busiestCall == nil || n.busiestCall.Op == calltrace.New || n.callsBySite[c.Site] > n.callsBySite[n.busiestCall.Site] {
+	if n.busiestCall == nil || n.busiestCall.Op == calltrace.New || count > n.busiestCount && c.Site != n.busiestCall.Site {
 		n.busiestCall = c
+	}
+	if c.Site == n.busiestCall.Site {
+		n.busiestCount = count
 	}
 }
 
@@ -196,7 +200,7 @@ func (b *batch) hasUnreadMessages() bool {
 }
 
 func (n *node) checkAdvances() {
-	hasAdvanced := slices.ContainsFunc(advances, func(op calltrace.Op) bool { return n.callCounts[op] > 0 })
+	hasAdvanced := slices.ContainsFunc(advances, n.hasCalled)
 
 	// Raft repeats a lost message, but that is no use if a loop that used to work abandons every Ready up to the end.
 	if b := n.abandoned; n.abandonedCount >= manyLost && hasAdvanced && len(n.skippedReadys) == 0 {
@@ -270,13 +274,13 @@ func (n *node) checkPersistNotice() {
 // checkAppliedNotice finds a program that gets committed entries, and never reports one as applied.
 func (n *node) checkAppliedNotice() {
 	b := n.firstCommitBatch
-	reportsApplied := n.callCounts[calltrace.Advance]+n.callCounts[calltrace.AdvanceApply] > 0 || n.state.Applied > n.Creation.State.Applied
+	reportsApplied := n.hasCalled(calltrace.Advance) || n.hasCalled(calltrace.AdvanceApply) || n.state.Applied > n.Creation.State.Applied
 	if b == nil || reportsApplied || n.timeoutsSince(b.moment) < overdue {
 		return
 	}
 
 	// The library needs the applied index to finish a membership change. Other writes commit without it.
-	isNeeded := n.hasChanges || n.callCounts[calltrace.ProposeConfChange] > 0
+	isNeeded := n.hasChanges || n.hasCalled(calltrace.ProposeConfChange)
 	at := cmp.Or(b.advancedBy, b.call)
 	n.omit(noAdvanceApply, faultIf(isNeeded, latent), at, values{"applied": say.Recorded(at, n.state.Applied)},
 		n.lacks(b.call, n.lastCall.Time))
@@ -289,7 +293,7 @@ func (n *node) checkActivity() {
 	}
 
 	switch w := n.pendingWork; {
-	case !n.HasAccessors() && n.callCounts[calltrace.Tick] == 0 && !n.hasWork():
+	case !n.HasAccessors() && n.ticks == 0 && !n.hasWork():
 		// A loop in Go does not poll, so without ticks it is silent.
 	case n.livedAfter(n.lastCall) > longSilence:
 		n.omit(loopStopped, hint, n.lastCall, values{"took": say.SinceCall(n.lastCall, n.End)}, n.lacks(n.lastCall, n.End))
@@ -322,9 +326,9 @@ func (n *node) checkHeldReady() bool {
 }
 
 func (n *node) checkNeverTicked() {
-	isBusy := n.polls+uint64(n.callCounts[calltrace.Ready]) >= manyTurns
+	isBusy := n.polls+uint64(n.readys) >= manyTurns
 	isTickDue := n.livedAfter(n.Creation) > firstElection
-	if n.callCounts[calltrace.Tick] > 0 || !isBusy && !isTickDue {
+	if n.ticks > 0 || !isBusy && !isTickDue {
 		return
 	}
 

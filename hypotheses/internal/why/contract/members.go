@@ -133,7 +133,7 @@ func (n *node) checkNoVoters() {
 	}
 
 	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
-	isElectionDue := n.timeoutsSince(moment{}) >= 2 || n.callCounts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) > firstElection
+	isElectionDue := n.timeoutsSince(moment{}) >= 2 || n.hasCalled(calltrace.Campaign) || n.livedAfter(n.Creation) > firstElection
 	if !isElectionDue {
 		return
 	}
@@ -193,7 +193,7 @@ func (n *node) checkVoters() {
 	}
 
 	// A process that exits while it starts has had no time to create its other nodes.
-	hasRun := n.callCounts[calltrace.Tick]+n.callCounts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) >= firstElection
+	hasRun := n.ticks > 0 || n.hasCalled(calltrace.Campaign) || n.livedAfter(n.Creation) >= firstElection
 	if !hasRun && twin == 0 {
 		return
 	}
@@ -240,7 +240,7 @@ func (n *node) checkSnapshotWait(id nodeID) {
 		}
 		return
 	}
-	if m == nil || !isLong && n.callCounts[calltrace.ReportSnapshot] > 0 {
+	if m == nil || !isLong && n.hasCalled(calltrace.ReportSnapshot) {
 		return
 	}
 

@@ -176,7 +176,7 @@ func (n *node) addUndelivered(l *ledger) {
 	}
 	// A node that has just started cannot have had the entry for longer.
 	if missing.Time < n.Start {
-		missing.mark = mark{n.Creation, l.clock - n.callCounts[calltrace.Tick]}
+		missing.mark = mark{n.Creation, l.clock - n.ticks}
 	}
 	l.add(n, model.PendingApply, missing.mark,
 		"{Node} {has|have} been waiting for committed entry {index} for {took}.", values{"index": say.Recorded(missing.call, missing.Index)})

@@ -296,7 +296,7 @@ func (n *node) checkInitialState(start *call) {
 
 	// The membership may differ if the log restores it, if a change was pending, or if the state is from a newer snapshot.
 	next := n.cluster.nodeOf[n.Next]
-	isReplayed := got.Applied < n.confIndex || next.callCounts[calltrace.ApplyConfChange] > 0
+	isReplayed := got.Applied < n.confIndex || next.hasCalled(calltrace.ApplyConfChange)
 	wasPending := n.unappliedChanges > 0
 	isNewer := got.Applied > n.lastCommitted
 	if isReplayed || wasPending || isNewer {

@@ -55,6 +55,7 @@ type route struct {
 
 // A link counts the messages that a node handed over on one route while the recipient existed.
 type link struct {
+	route       route
 	first, last *batch
 	message     *message // the first
 	part        calltrace.Part
@@ -71,6 +72,7 @@ type change struct {
 
 type transportState struct {
 	links           map[route]*link
+	recentLinks     [16]*link // they save most lookups in links
 	inbound         []*sent
 	changedMessages []change
 	stepsBySender   map[nodeID]int
@@ -111,11 +113,17 @@ func (n *node) noteCreated(b *batch) {
 
 func (n *node) link(m *message) *link {
 	r := route{m.To, m.Name}
+	recent := &n.recentLinks[(uint(m.To)+uint(m.Type)*3)%uint(len(n.recentLinks))]
+	if *recent != nil && (*recent).route == r {
+		return *recent
+	}
+
 	l := n.links[r]
 	if l == nil {
-		l = &link{}
+		l = &link{route: r}
 		n.links[r] = l
 	}
+	*recent = l
 	return l
 }
 
