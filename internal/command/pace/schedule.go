@@ -1,12 +1,14 @@
 // Package pace decides when growing logs are diagnosed again, for watch and for a pipe on a terminal.
 //
 // A diagnosis is followed by a pause, which keeps the CPU time below a fifth of a core. With a full buffer, that pause is seconds
-// long. So most of it goes to previews, and a preview that shows a change ends the pause. A preview is a diagnosis of the newest
-// lines alone. It is never shown: it only decides when the whole buffer is diagnosed.
+// long, and the updates in it come from previews. A preview is a diagnosis of the newest lines alone. If it shows a change, it ends
+// the pause. If it confirms the last diagnosis, it brings the nodes' progress up to date. No change is announced from it.
+//
+// A healthy cluster that previews confirm needs the whole buffer only for what they are too short to show, such as two commits of
+// one index that are far apart. So its pause is longer.
 package pace
 
 import (
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -18,32 +20,46 @@ const PreviewShare = 16
 
 // These are pauses, as multiples of the cost of what precedes them.
 const (
-	shortPause = 4  // after a diagnosis, if no previews follow
-	longPause  = 12 // after a preview, and after a diagnosis that previews follow
+	shortPause   = 4  // after a diagnosis, if no previews follow
+	longPause    = 12 // after a preview, and after a diagnosis that previews follow
+	healthyPause = 60 // after an all-clear, while previews confirm it
 )
 
 const (
-	minGap        = time.Second // between diagnoses
+	maxHealthyGap = 30 * time.Second // unless longPause is longer
+	minGap        = time.Second      // between diagnoses
 	minPreviewGap = 400 * time.Millisecond
 )
 
 // A Schedule says when the buffer is diagnosed or previewed next. The zero value has a diagnosis due.
 type Schedule struct {
-	due        time.Time // of the next diagnosis, if no preview shows a change
-	earliest   time.Time // of that diagnosis, if one does
-	previewDue time.Time // zero if no previews precede that diagnosis
+	due          time.Time // of the next diagnosis, if no preview shows a change
+	dueIfHealthy time.Time // replaces due while previews confirm an all-clear; zero after any other answer
+	earliest     time.Time // of that diagnosis, if a preview shows a change
+	previewDue   time.Time // zero if no previews precede that diagnosis
 
-	outline      outline   // of the newest lines, as last seen
-	hasPreviewed bool      // since the last diagnosis
-	changedAt    time.Time // when the preview began that showed a change; zero if none has since the last diagnosis
+	arrived, diagnosed, held int64 // bytes: so far, by the last diagnosis, and in the buffer
+
+	report       *model.Report // of the last diagnosis; may be nil
+	outline      outline       // of the newest lines, as last seen
+	hasPreviewed bool          // since the last diagnosis
+	isDoubted    bool          // one of those previews has not confirmed it
+	changedAt    time.Time     // when the preview began that showed a change; zero if none has since the last diagnosis
 }
+
+// NoteBytes takes how many bytes have arrived so far, and how many of them the buffer holds. Call it before IsDiagnosisDue.
+func (s *Schedule) NoteBytes(arrived, held int64) { s.arrived, s.held = arrived, held }
 
 // IsDiagnosisDue reports whether the whole buffer may be diagnosed now.
 func (s *Schedule) IsDiagnosisDue(now time.Time) bool {
-	if s.changedAt.IsZero() {
-		return now.After(s.due)
+	if !s.changedAt.IsZero() {
+		return now.After(s.earliest)
 	}
-	return now.After(s.earliest)
+
+	// No line may leave the buffer before it has been diagnosed together with older ones.
+	isHalfNew := s.arrived-s.diagnosed >= s.held/2
+	mayWait := s.hasPreviewed && !s.isDoubted && !isHalfNew && !now.After(s.dueIfHealthy)
+	return now.After(s.due) && !mayWait
 }
 
 // IsPreviewDue reports whether the newest lines may be previewed now.
@@ -76,33 +92,24 @@ func (s *Schedule) NoteDiagnosis(r *model.Report, c Cost, mayPreview bool, now t
 	if long := c.pause(longPause, minGap); mayPreview && long > minGap {
 		s.due, s.previewDue = now.Add(long), now
 	}
-	s.hasPreviewed, s.changedAt = false, time.Time{}
+
+	s.dueIfHealthy = time.Time{}
+	if r != nil && r.Answer != nil && answer.IsAllClear(r.Answer) {
+		s.dueIfHealthy = now.Add(min(c.pause(healthyPause, minGap), maxHealthyGap))
+	}
+
+	s.report, s.diagnosed = r, s.arrived
+	s.hasPreviewed, s.isDoubted, s.changedAt = false, false, time.Time{}
 }
 
-// NotePreview starts the pause after a preview. r may be nil.
-func (s *Schedule) NotePreview(r *model.Report, c Cost, now time.Time) {
+// NotePreview starts the pause after a preview, and reports whether it confirms the last diagnosis. r may be nil.
+func (s *Schedule) NotePreview(r *model.Report, c Cost, now time.Time) (isConfirmed bool) {
 	// A stall is undecided until its patience has passed, and a diagnosis before that would only delay the one that shows it.
 	if o := outlineOf(r); o != s.outline && o.state != model.Open {
 		s.outline, s.changedAt = o, c.At
 	}
 	s.hasPreviewed, s.previewDue = true, now.Add(c.pause(longPause, minPreviewGap))
-}
 
-// An outline is what a report says about the end of its logs, without any count or time. It is zero for an all-clear.
-type outline struct {
-	state               model.AnswerState
-	group, point, nodes string
-}
-
-func outlineOf(r *model.Report) outline {
-	if r == nil || r.Answer == nil || answer.IsAllClear(r.Answer) {
-		return outline{}
-	}
-
-	a := r.Answer
-	o := outline{state: a.State, group: a.Group, nodes: strings.Join(a.Nodes, " ")}
-	if a.FailurePoint != nil {
-		o.point = *a.FailurePoint
-	}
-	return o
+	s.isDoubted = s.isDoubted || !confirms(r, s.report)
+	return !s.isDoubted
 }

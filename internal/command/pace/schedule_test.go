@@ -43,3 +43,51 @@ func TestWaitCountsAsPause(t *testing.T) {
 		t.Errorf("the next diagnosis is due after %v", s.due.Sub(now))
 	}
 }
+
+// healthyReport returns a report with one leader, after an edit.
+func healthyReport(edit func(*model.Answer, *model.Group)) *model.Report {
+	leader := model.NodeState{Node: "1", Role: model.Leader.String(), Term: new(uint64(2))}
+	r := &model.Report{
+		Answer: &model.Answer{State: model.Fine},
+		Groups: []model.Group{{Verdict: model.Healthy, Nodes: []model.NodeState{leader}}},
+	}
+	if edit != nil {
+		edit(r.Answer, &r.Groups[0])
+	}
+	return r
+}
+
+// Only previews without any event put off the next diagnosis, and only as long as the buffer keeps the lines since the last.
+func TestPauseAfterAllClear(t *testing.T) {
+	const cost, held, usual = time.Second, 1000, longPause * time.Second
+
+	for name, c := range map[string]struct {
+		edit    func(*model.Answer, *model.Group) // of the first preview
+		arrived int64
+		want    time.Duration
+	}{
+		"no event":      {want: maxHealthyGap},
+		"unknown role":  {want: maxHealthyGap, edit: func(_ *model.Answer, g *model.Group) { g.Nodes[0].Role = model.UnknownRole.String() }},
+		"half is new":   {want: usual, arrived: held / 2},
+		"brief stall":   {want: usual, edit: func(a *model.Answer, _ *model.Group) { a.State = model.Recovered }},
+		"undecided":     {want: usual, edit: func(a *model.Answer, _ *model.Group) { a.State = model.Open }},
+		"broken rule":   {want: usual, edit: func(_ *model.Answer, g *model.Group) { g.Verdict = model.Fault }},
+		"new term":      {want: usual, edit: func(_ *model.Answer, g *model.Group) { *g.Nodes[0].Term++ }},
+		"new role":      {want: usual, edit: func(_ *model.Answer, g *model.Group) { g.Nodes[0].Role = model.Follower.String() }},
+		"silent node":   {want: usual, edit: func(_ *model.Answer, g *model.Group) { g.Nodes = nil }},
+		"another group": {want: usual, edit: func(_ *model.Answer, g *model.Group) { g.Group = "b" }},
+	} {
+		var s Schedule
+		began := time.Unix(0, 0)
+		s.NoteBytes(held, held)
+		s.NoteDiagnosis(healthyReport(nil), Cost{Took: cost, CPU: cost}, true, began)
+
+		s.NotePreview(healthyReport(c.edit), Cost{At: began}, began)
+		s.NotePreview(healthyReport(nil), Cost{At: began}, began)
+		s.NoteBytes(held+c.arrived, held)
+
+		if end := began.Add(c.want); s.IsDiagnosisDue(end) || !s.IsDiagnosisDue(end.Add(time.Millisecond)) {
+			t.Errorf("%s: the pause does not end after %v", name, c.want)
+		}
+	}
+}

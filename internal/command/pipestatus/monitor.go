@@ -18,9 +18,9 @@ const Hold = 16 << 20
 
 // A Status is what is known about a pipe at one moment.
 type Status struct {
-	Answer    *model.Answer // of the newest diagnosis; may be nil
-	IsPartial bool          // that had only the last Hold bytes
-	Age       time.Duration // of that diagnosis, if bytes have arrived since; otherwise 0
+	Answer    *model.Answer // of the newest diagnosis, or of a preview that has confirmed its OK; may be nil
+	IsPartial bool          // the diagnosis had only the last Hold bytes
+	Age       time.Duration // of that answer, if bytes have arrived since; otherwise 0
 
 	Bytes int64         // read so far
 	Quiet time.Duration // since the last of them, or since the start
@@ -168,6 +168,7 @@ func (m *Monitor) keepDiagnosing(ctx context.Context, v Viewer) {
 			continue
 		}
 
+		schedule.NoteBytes(total, min(total, Hold))
 		if total > previewed && schedule.IsPreviewDue(now) && !schedule.IsDiagnosisDue(now) {
 			m.preview(ctx, v, &schedule)
 			previewed = total
@@ -207,9 +208,18 @@ func (m *Monitor) diagnose(ctx context.Context, v Viewer, schedule *pace.Schedul
 
 func (m *Monitor) preview(ctx context.Context, v Viewer, schedule *pace.Schedule) {
 	cost := m.measure()
-	lines, head := m.copyNewest(max(int(min(m.status().Bytes, Hold))/pace.PreviewShare, pace.SampleSize))
+	total, began := m.status().Bytes, time.Now()
+	lines, head := m.copyNewest(max(int(min(total, Hold))/pace.PreviewShare, pace.SampleSize))
 	r := v.Diagnose(ctx, lines, head)
-	schedule.NotePreview(r, cost(), time.Now())
+	isConfirmed := schedule.NotePreview(r, cost(), time.Now())
+
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
+	// The headline of any other state is about an incident, whose start the preview may lack.
+	if isConfirmed && m.latest.answer != nil && m.latest.answer.State == model.Fine {
+		m.latest.answer, m.latest.bytes, m.latest.at = r.Answer, total, began
+	}
 }
 
 func (m *Monitor) copyNewest(size int) (lines, head []byte) {

@@ -68,7 +68,7 @@ func measureOnClock() func() pace.Cost {
 	return func() pace.Cost { return pace.Cost{At: began, Took: time.Since(began), CPU: time.Since(began)} }
 }
 
-// Diagnose gives DOWN if the last line says so.
+// Diagnose gives DOWN or OK if the last line says so.
 func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 	r.diagnoses.Add(1)
 	time.Sleep(fullCost * time.Duration(len(lines)) / Hold)
@@ -79,6 +79,9 @@ func (r *rig) Diagnose(_ context.Context, lines, _ []byte) *model.Report {
 	a := &model.Answer{State: model.Impaired, Headline: string(lines)}
 	if bytes.HasSuffix(lines, []byte("down\n")) {
 		a.State = model.Down
+	}
+	if bytes.HasSuffix(lines, []byte("ok\n")) {
+		a.State = model.Fine
 	}
 	return &model.Report{Answer: a}
 }
@@ -217,6 +220,28 @@ func TestPreviewsShowChangeOfLiveCluster(t *testing.T) {
 		}
 		if s := writeFor(3*fullCost, "down\n"); s.Answer.State != model.Down {
 			t.Errorf("the state is still %s", s.Answer.State)
+		}
+	})
+}
+
+func TestPreviewsRenewAllClear(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t.Context())
+		defer r.close()
+
+		line := strings.Repeat("x", 10_000) + "ok\n"
+		r.after(strings.Repeat(line, Hold/len(line)), 5*time.Second)
+
+		for range 200 {
+			if s := r.after(line, 100*time.Millisecond); s.Age > 6*time.Second {
+				t.Fatalf("the answer is %v old", s.Age)
+			}
+		}
+		if s := r.after("newest ok\n", 2*time.Second); !strings.HasSuffix(s.Answer.Headline, "newest ok\n") {
+			t.Error("the headline lacks the newest line")
+		}
+		if n := r.fullDiagnoses.Load(); n != 1 {
+			t.Errorf("%d diagnoses of the whole buffer", n)
 		}
 	})
 }

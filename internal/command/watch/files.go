@@ -68,6 +68,7 @@ type fileSet struct {
 	inputs   []string
 	stdin    io.Reader
 	limit    int64 // the most bytes of text to buffer
+	arrived  int64 // bytes that have been appended to any log
 	parts    []*logFile
 	ages     int
 	errors   map[string]error // of inputs that cannot be read now
@@ -379,6 +380,7 @@ func (f *fileSet) readAppended(ctx context.Context, p *logFile) bool {
 			grew = true
 			p.read += int64(n)
 			p.add(buf[:n])
+			f.arrived += int64(n)
 			f.trimToLimit()
 		}
 		if err != nil || n == 0 {

@@ -56,6 +56,7 @@ func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 // addChunk buffers a chunk from a pipe and reports whether anything changed.
 func (f *fileSet) addChunk(a pipeChunk) bool {
 	a.part.add(a.data)
+	f.arrived += int64(len(a.data))
 	f.trimToLimit()
 	if a.err != nil {
 		a.part.ended = true

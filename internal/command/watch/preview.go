@@ -3,9 +3,11 @@ package watch
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/command/pace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -56,4 +58,43 @@ func (w *watcher) runPreview(ctx context.Context, held []parser.Held) *diagnosis
 	l.isPreview = true
 	l.Report, l.Err = diagnose.Read(ctx, nil, w.optionsFor(held))
 	return l
+}
+
+// recordPreview reports whether a preview confirms the last diagnosis, and so makes an update.
+func (w *watcher) recordPreview(l *diagnosis, now time.Time) (isConfirmed bool) {
+	isConfirmed = w.schedule.NotePreview(l.Report, l.Cost, now)
+	if isConfirmed {
+		w.preview = l.Report
+	}
+	return isConfirmed
+}
+
+// withProgress returns g with the indexes that its nodes have in a preview, which may be nil. It returns nil unless the preview has
+// all of them, since a lag between indexes of different times would be false.
+func withProgress(g *model.Group, preview *model.Report) *model.Group {
+	if preview == nil {
+		return nil
+	}
+	i := slices.IndexFunc(preview.Groups, func(o model.Group) bool { return o.Group == g.Group })
+	if i < 0 {
+		return nil
+	}
+
+	newest := map[string]model.NodeState{}
+	for _, n := range preview.Groups[i].Nodes {
+		newest[n.Node] = n
+	}
+
+	renewed := *g
+	renewed.Nodes = slices.Clone(g.Nodes)
+	for k := range renewed.Nodes {
+		n := &renewed.Nodes[k]
+		now := newest[n.Node]
+		isLost := n.Commit != nil && now.Commit == nil || n.Applied != nil && *n.Applied > 0 && now.Applied == nil
+		if isLost {
+			return nil
+		}
+		n.Commit, n.Applied = now.Commit, now.Applied
+	}
+	return &renewed
 }

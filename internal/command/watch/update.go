@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
-// An Update is passed to the callback of [Run] after a diagnosis, or when changes are due.
+// An Update is passed to the callback of [Run] after a diagnosis or a preview, or when changes are due.
 type Update struct {
 	*diagnosis
 	News    []Change
@@ -25,7 +25,8 @@ type Update struct {
 	Calm    bool             // Healthy for 10 seconds, or Healthy at the end of the input
 	Final   bool             // no update follows
 
-	incidents []incident // those of Report, and the summaries of older ones; nil in an update that another package has built
+	incidents []incident    // those of Report, and the summaries of older ones; nil in an update that another package has built
+	preview   *model.Report // of the newest lines, if they confirm Report; see package pace
 }
 
 // IsDiagnosed reports whether any lines have been judged. Report and Err may be read only then.

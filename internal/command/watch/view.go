@@ -182,7 +182,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 func (v *view) writeAnswer(u Update, a *model.Answer, g *model.Group, now time.Time) {
 	r, quiet := u.Report, now.Sub(u.Newest)
 	if !u.Newest.IsZero() && screen.IsOutdated(r, a, quiet) {
-		v.writeGroups(r, g, newestLineTime(r))
+		v.writeGroups(u, g)
 		return
 	}
 
@@ -192,7 +192,7 @@ func (v *view) writeAnswer(u Update, a *model.Answer, g *model.Group, now time.T
 		v.addLine(v.styled(normal, "It began at %s, before the lines that are kept.", phrase.Moment(phrase.ParseTime(a.Since))))
 	}
 	if g != nil && screen.New(r, a, g, screen.Options{}).Members == nil {
-		v.writeGroups(r, g, newestLineTime(r))
+		v.writeGroups(u, g)
 	}
 }
 
@@ -204,6 +204,8 @@ func (v *view) writeStatus(u Update, end, now time.Time) {
 	}
 	if quiet := now.Sub(u.Newest); !u.Newest.IsZero() && quiet > 5*time.Second {
 		text += ", no new line for " + phrase.Duration(quiet)
+	} else if u.preview != nil && newestLineTime(u.preview).After(end) {
+		text += ", same state at " + formatTimeOfDay(newestLineTime(u.preview), end)
 	}
 	v.addLine(v.styled(faint, "%s", text))
 }
@@ -275,7 +277,8 @@ func (v *view) writeField(name, text string) {
 }
 
 // writeGroups writes the nodes of the answer's group, and counts the others.
-func (v *view) writeGroups(r *model.Report, g *model.Group, end time.Time) {
+func (v *view) writeGroups(u Update, g *model.Group) {
+	r := u.Report
 	if g == nil || v.rowsLeft() < 4 {
 		return
 	}
@@ -288,7 +291,11 @@ func (v *view) writeGroups(r *model.Report, g *model.Group, end time.Time) {
 		}
 		v.addLine(v.styled(strong, "%s", title))
 	}
-	v.writeNodeTable(r, g, end)
+
+	if renewed := withProgress(g, u.preview); renewed != nil {
+		r, g = u.preview, renewed
+	}
+	v.writeNodeTable(r, g, newestLineTime(r))
 }
 
 // A column is a heading and its cells. On a narrow terminal, the columns with the highest cost are dropped first.

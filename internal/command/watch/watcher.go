@@ -66,8 +66,9 @@ type watcher struct {
 	incidents    incidentTracker
 	alerts       alerter
 	look         *diagnosis
-	dirty        bool // lines have arrived since the newest diagnosis
-	isPreviewed  bool // none has since the newest preview
+	preview      *model.Report // the newest that has confirmed look; may be nil
+	dirty        bool          // lines have arrived since the newest diagnosis
+	isPreviewed  bool          // none has since the newest preview
 	schedule     pace.Schedule
 	sampled      time.Time // when the pipes were last read for the end of their backlog
 	silence      silenceDetector
@@ -75,8 +76,8 @@ type watcher struct {
 	wasStable    bool      // as reported in the newest update
 }
 
-// Run follows the inputs until ctx ends, all inputs have ended, or show returns false. It calls show after each diagnosis
-// and when changes are due, and returns the last update. It waits for inputs that do not exist yet.
+// Run follows the inputs until ctx ends, all inputs have ended, or show returns false. It calls show after each diagnosis,
+// after each preview that confirms it, and when changes are due. It returns the last update. It waits for inputs that do not exist yet.
 func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 	w := newWatcher(o)
 	defer w.files.close()
@@ -114,7 +115,9 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			busy = false
 			now := time.Now()
 			if l.isPreview {
-				w.schedule.NotePreview(l.Report, l.Cost, now)
+				if w.recordPreview(l, now) && !show(w.currentUpdate(w.incidents.takeChanges(now, false), now, false)) {
+					return w.finalUpdate(false)
+				}
 				busy = w.startDue(stopped, now, looks)
 				continue
 			}
@@ -180,6 +183,8 @@ func (w *watcher) startDue(ctx context.Context, now time.Time, looks chan<- *dia
 
 // takeDue returns the diagnosis or the preview that is due, or nil. It has the lines as they are now, and may run concurrently.
 func (w *watcher) takeDue(ctx context.Context, now time.Time) func() *diagnosis {
+	w.schedule.NoteBytes(w.files.arrived, w.files.size())
+
 	switch {
 	case w.schedule.IsDiagnosisDue(now) && w.needsDiagnosis(now):
 		w.dirty, w.isPreviewed = false, true
@@ -243,7 +248,7 @@ func (w *watcher) dueUpdate(now time.Time) (u Update, isDue bool) {
 
 func (w *watcher) currentUpdate(news []Change, now time.Time, final bool) Update {
 	u := Update{diagnosis: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
-		Newest: w.silence.last, Silent: w.silence.silent, Final: final, incidents: w.incidents.list()}
+		Newest: w.silence.last, Silent: w.silence.silent, Final: final, incidents: w.incidents.list(), preview: w.preview}
 	if w.look.hasVerdict() && w.look.Report.Answer != nil {
 		w.alerts.report = w.look.Report
 		w.alerts.observe(w.look.Report.Answer, u.Silent, now)
@@ -284,7 +289,7 @@ func (w *watcher) recordDiagnosis(l *diagnosis, now time.Time) {
 		l.Report, l.Picture, l.lacksStart = w.look.Report, w.look.Picture, w.look.lacksStart
 	}
 
-	w.look = l
+	w.look, w.preview = l, nil
 	if l.Report == nil {
 		return
 	}
