@@ -31,9 +31,9 @@ type Cluster struct {
 
 	Teardown model.Stamp // when its test, having ended, began to shut it down; 0 if unknown
 
-	cutoff       model.Stamp // see cutoff.go; 0 if there is none
-	hasLaterWork bool        // calls after the cutoff concern safety
-	isReplaced   bool        // as IsFinished, whenever the test failed
+	cutoff     model.Stamp // see cutoff.go; 0 if there is none
+	later      laterWork
+	isReplaced bool // as IsFinished, whenever the test failed
 
 	end         model.Stamp // of its last process
 	commonStart model.Stamp // of the last instance whose creation is missing

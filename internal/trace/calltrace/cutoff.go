@@ -144,7 +144,7 @@ func (t *Trace) repeatCensus() {
 		switch {
 		case n == nil || c.Op == Drop || c.Op == Overdue:
 		case n.Cluster.isCutOff(c.Time):
-			n.Cluster.hasLaterWork = n.Cluster.hasLaterWork || c.concernsSafety()
+			n.Cluster.later.add(c)
 		default:
 			n.noteUse(c)
 		}
@@ -154,6 +154,9 @@ func (t *Trace) repeatCensus() {
 func (n *Instance) noteUse(c *Call) {
 	n.LastUse = min(c.writtenAt, cmp.Or(n.Cluster.cutoff, c.writtenAt))
 	n.Conf = *cmp.Or(c.Conf, &n.Conf)
+	if c.State != nil {
+		n.roleAtCutoff = roleOf(c.State)
+	}
 
 	switch c.Op {
 	case Tick:
@@ -163,11 +166,6 @@ func (n *Instance) noteUse(c *Call) {
 	case Advance:
 		n.holdsReady = false
 	}
-}
-
-// concernsSafety reports whether the call starts a node, or changes a log, a term or a vote.
-func (c *Call) concernsSafety() bool {
-	return c.Op == New || c.Op == SetTerm || c.Op == SetRole || c.HardState != nil || len(c.Entries)+len(c.Committed) > 0
 }
 
 func (c *Cluster) isCutOff(at model.Stamp) bool { return c.cutoff != 0 && at > c.cutoff }
@@ -185,35 +183,7 @@ func (c *Call) isJudged() bool {
 // isJudged also accepts the later records of an abandoned cluster, because no mark has made the probes write them in time.
 func (r *Record) isJudged() bool { return !r.Of.Cluster.isCutOff(r.Time) || r.Of.Cluster.isAbandoned() }
 
-// Uncut returns the trace without cutoffs, and passes its events to the functions that open returns for each source. It returns nil
-// if nothing after a cutoff concerns safety. The result has the same clusters, and is valid until t is closed.
-func (t *Trace) Uncut(open func(source string, order int) func(*model.Event)) *Trace {
-	if !slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.hasLaterWork }) {
-		return nil
-	}
-	return t.Whole(open)
-}
-
 // IsCutOff reports whether the cluster of a name is judged at a cutoff. t may be nil.
 func (t *Trace) IsCutOff(name string) bool {
 	return t != nil && slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.Name == name && c.cutoff != 0 })
-}
-
-// Whole is like [Trace.Uncut], whatever follows the cutoffs.
-func (t *Trace) Whole(open func(source string, order int) func(*model.Event)) *Trace {
-	whole := &Trace{spool: t.spool, dictionary: t.dictionary}
-	emitters := map[string]func(*model.Event){}
-	for _, s := range t.segments {
-		if emitters[s.source] == nil {
-			emitters[s.source] = open(s.source, len(emitters))
-		}
-
-		again := *s
-		again.emit = emitters[s.source]
-		whole.segments = append(whole.segments, &again)
-	}
-
-	_ = whole.Join(TestOfThread) // it has accepted these calls before
-	whole.Emit()
-	return whole
 }

@@ -26,6 +26,7 @@
 //	join.go, servers.go, cluster.go      the clusters that they form
 //	crowd.go, siblings.go, limit.go      what keeps thousands of them from taking quadratic time
 //	marks.go, cutoff.go                  the failure or the teardown of the test, at which a cluster is judged
+//	uncut.go                             the calls after that, which may still break safety
 //	events.go, *_events.go               the ordinary events that the calls imply
 //	split.go, gap.go                     the files that run --trace leaves
 package calltrace

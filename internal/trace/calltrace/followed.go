@@ -97,14 +97,16 @@ func parseSite(text string) *Site {
 
 // A Header is the fields by which the probes know a message.
 type Header struct {
-	Type          model.MessageType
 	From, To      model.NodeID
 	Term, LogTerm model.Term
 	Index, Commit model.Index
-	Reject        bool
 	Hint          model.Index
 	Entries       uint64
 	Data          uint64 // of the first entry of a proposal
+
+	// These come last, so that a map hashes a header in one piece.
+	Type   model.MessageType
+	Reject bool
 }
 
 // Header returns how the probes know m.

@@ -29,6 +29,7 @@ type Instance struct {
 	ticks          int
 	hasPanicked    bool
 	holdsReady     bool // at the cutoff
+	roleAtCutoff   roleInTerm
 	droppedAt      model.Stamp
 	hasReadys      bool
 	reportsApplied bool

@@ -81,6 +81,7 @@ func (t *Trace) recount() {
 	for c := range t.replay(borrowed) {
 		if c != nil {
 			c.Instance.Cluster.Calls++
+			c.Instance.Cluster.later.compareCommits(c.Committed)
 		}
 	}
 }

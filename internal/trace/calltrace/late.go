@@ -8,6 +8,9 @@ import "slices"
 // mostAhead is by how many lines a late one may move.
 const mostAhead = 4096
 
+// leastSpare is after how many calls the list of those that are read ahead is allocated again.
+const leastSpare = 256
+
 // A lateness measures how far the late lines of a process move. Reading no further ahead keeps the calls in the processor's cache.
 type lateness struct {
 	lines      int
@@ -32,6 +35,10 @@ func (r *cursor) readReordered() *Call {
 		c := r.read()
 		if c == nil {
 			break
+		}
+
+		if len(r.ahead) == cap(r.ahead) { // append would make room for too few
+			r.ahead = slices.Grow(r.ahead, r.process.mostLate+leastSpare)
 		}
 
 		i := len(r.ahead)

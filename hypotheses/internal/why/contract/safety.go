@@ -8,6 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
+// These are the rules whose breach is unsafe. After the failure of a test, they are checked only if the calls may break one:
+// see [calltrace.Trace.Uncut], which a further rule must extend.
+
 // A commitment is the first entry that a node committed at an index.
 type commitment struct {
 	calltrace.Entry
