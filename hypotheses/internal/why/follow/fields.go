@@ -9,24 +9,31 @@ import (
 )
 
 func (r *Result) noteFilled(c *call) {
-	if len(r.unread) == 0 {
-		return
-	}
-
-	// With asynchronous writes, messages carry the rest.
-	isSync := !c.Instance.IsAsync
-	for field, hasContents := range map[string]bool{
-		"Messages":         len(c.Messages)+len(c.PersistedMessages) > 0,
-		"ReadStates":       len(c.ReadStates) > 0,
-		"CommittedEntries": isSync && slices.ContainsFunc(c.Committed, isCommand),
-		"Entries":          isSync && len(c.Entries) > 0,
-		"Snapshot":         isSync && c.Snapshot != nil,
-		"HardState":        isSync && c.HardState != nil,
-	} {
-		if hasContents {
+	for _, field := range r.unread {
+		if isFilled(c, field) {
 			r.lastFilled[field] = c
 		}
 	}
+}
+
+// isFilled reports whether a field of a Ready has contents.
+func isFilled(c *call, field string) bool {
+	isSync := !c.Instance.IsAsync // with asynchronous writes, messages carry the rest
+	switch field {
+	case "Messages":
+		return len(c.Messages)+len(c.PersistedMessages) > 0
+	case "ReadStates":
+		return len(c.ReadStates) > 0
+	case "CommittedEntries":
+		return isSync && slices.ContainsFunc(c.Committed, isCommand)
+	case "Entries":
+		return isSync && len(c.Entries) > 0
+	case "Snapshot":
+		return isSync && c.Snapshot != nil
+	case "HardState":
+		return isSync && c.HardState != nil
+	}
+	return false
 }
 
 func (r *Result) findUnread(o check.Options) (found []model.Deviation) {

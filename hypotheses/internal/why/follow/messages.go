@@ -86,7 +86,13 @@ func (r *Result) noteCreated(ready moment) {
 		r.pruneAt = r.clock + ready.Instance.ElectionTick
 	}
 
-	for _, m := range slices.Concat(ready.Messages, ready.PersistedMessages) {
+	r.addPending(ready, ready.Messages)
+	r.addPending(ready, ready.PersistedMessages)
+}
+
+func (r *Result) addPending(ready moment, messages []calltrace.Message) {
+	for i := range messages {
+		m := &messages[i]
 		h := m.Header()
 		p := r.pending[h]
 		if p == nil && (len(r.pending) >= mostPending || h.From == h.To) {
