@@ -1,6 +1,6 @@
 package calltrace
 
-// The calls after a cutoff matter only if they break safety, and judging the trace again doubles its cost. Most clusters just go
+// The calls after a cutoff matter only if they break safety, and judging the trace again adds half its cost. Most clusters just go
 // on replicating. A violation that calls prove needs more: two leaders and a double vote need an election, and a conflict needs two
 // different entries that are committed at one index.
 
