@@ -110,7 +110,8 @@ func (n *node) countSite(c *call) {
 	count := n.callsBySite[c.Site] + max(1, int(polls-n.polls))
 	n.callsBySite[c.Site], n.polls = count, polls
 
-	if n.busiestCall == nil || n.busiestCall.Op == calltrace.New || count > n.busiestCount && c.Site != n.busiestCall.Site {
+	isFirst := n.busiestCall == nil || n.busiestCall.Op == calltrace.New
+	if isFirst || count > n.busiestCount && c.Site != n.busiestCall.Site {
 		n.busiestCall = c
 	}
 	if c.Site == n.busiestCall.Site {
