@@ -26,6 +26,7 @@ const (
 )
 
 const (
+	mostUndecided = 5 * time.Second  // that an undecided preview waits for one that decides
 	maxHealthyGap = 30 * time.Second // unless longPause is longer
 	minGap        = time.Second      // between diagnoses
 	minPreviewGap = 400 * time.Millisecond
@@ -58,7 +59,7 @@ func (s *Schedule) IsDiagnosisDue(now time.Time) bool {
 
 	// No line may leave the buffer before it has been diagnosed together with older ones.
 	isHalfNew := s.arrived-s.diagnosed >= s.held/2
-	mayWait := s.hasPreviewed && !s.isDoubted && !isHalfNew && !now.After(s.dueIfHealthy)
+	mayWait := s.hasPreviewed && !isHalfNew && !now.After(s.dueIfHealthy)
 	return now.After(s.due) && !mayWait
 }
 
@@ -104,12 +105,23 @@ func (s *Schedule) NoteDiagnosis(r *model.Report, c Cost, mayPreview bool, now t
 
 // NotePreview starts the pause after a preview, and reports whether it confirms the last diagnosis. r may be nil.
 func (s *Schedule) NotePreview(r *model.Report, c Cost, now time.Time) (isConfirmed bool) {
-	// A stall is undecided until its patience has passed, and a diagnosis before that would only delay the one that shows it.
-	if o := outlineOf(r); o != s.outline && o.state != model.Open {
-		s.outline, s.changedAt = o, c.At
-	}
 	s.hasPreviewed, s.previewDue = true, now.Add(c.pause(longPause, minPreviewGap))
-
 	s.isDoubted = s.isDoubted || !confirms(r, s.report)
+
+	// A stall is undecided until its patience has passed, and a diagnosis before that would only delay the one that shows it.
+	switch o := outlineOf(r); {
+	case o.state == model.Open:
+		s.shortenHealthyPause(s.previewDue.Add(mostUndecided))
+	case o != s.outline:
+		s.outline, s.changedAt = o, c.At
+	case s.isDoubted:
+		s.shortenHealthyPause(now)
+	}
 	return !s.isDoubted
+}
+
+func (s *Schedule) shortenHealthyPause(end time.Time) {
+	if end.Before(s.dueIfHealthy) {
+		s.dueIfHealthy = end
+	}
 }

@@ -91,3 +91,27 @@ func TestPauseAfterAllClear(t *testing.T) {
 		}
 	}
 }
+
+// A stall that begins late in the pause is diagnosed once a preview has decided it, or when none does.
+func TestUndecidedPreviewWaitsForNext(t *testing.T) {
+	inState := func(state model.AnswerState) *model.Report {
+		return healthyReport(func(a *model.Answer, _ *model.Group) { a.State = state })
+	}
+
+	var s Schedule
+	now := time.Unix(0, 0)
+	s.NoteBytes(1000, 1000)
+	s.NoteDiagnosis(healthyReport(nil), Cost{Took: time.Second, CPU: time.Second}, true, now)
+
+	now = now.Add(20 * time.Second)
+	s.NotePreview(inState(model.Open), Cost{At: now}, now)
+	if s.IsDiagnosisDue(now.Add(time.Second)) || !s.IsDiagnosisDue(now.Add(mostUndecided+time.Second)) {
+		t.Errorf("after an undecided preview, the diagnosis is due in %v", s.dueIfHealthy.Sub(now))
+	}
+
+	now = now.Add(time.Second)
+	s.NotePreview(inState(model.Down), Cost{At: now}, now)
+	if !s.IsDiagnosisDue(now) {
+		t.Error("a stall does not end the pause")
+	}
+}
