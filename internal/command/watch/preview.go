@@ -90,8 +90,10 @@ func withProgress(g *model.Group, preview *model.Report) *model.Group {
 	for k := range renewed.Nodes {
 		n := &renewed.Nodes[k]
 		now := newest[n.Node]
-		isLost := n.Commit != nil && now.Commit == nil || n.Applied != nil && *n.Applied > 0 && now.Applied == nil
-		if isLost {
+		hasApplied := n.Applied != nil && *n.Applied > 0 // an index of 0 is that of its start, which a preview lacks
+		lacksApplied := hasApplied && now.Applied == nil
+		lacksCommit := n.Commit != nil && now.Commit == nil
+		if lacksCommit || lacksApplied {
 			return nil
 		}
 		n.Commit, n.Applied = now.Commit, now.Applied
