@@ -51,7 +51,8 @@ func (w *laterWork) add(c *Call) {
 func (c *Call) concernsElection() bool {
 	hasNewRole := c.State != nil && roleOf(c.State) != c.Instance.roleAtCutoff
 	stepsVote := c.Op == Step && c.Message.Type == model.MsgVoteResp
-	return c.Op == New || c.Op == SetTerm || c.Op == SetRole || hasNewRole || stepsVote
+	setsRole := c.Op == SetTerm || c.Op == SetRole // hashicorp/raft, whose calls have no state
+	return c.Op == New || setsRole || hasNewRole || stepsVote
 }
 
 // compareCommits takes entries that a node has committed at any time.
