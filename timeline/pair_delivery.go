@@ -214,7 +214,7 @@ func (t *Timeline) GoesOn(n, from model.NodeID, p Patience) bool {
 	return l != nil && l.Passed(p, 1, max(l.lo, l.lastReceiptFrom(from)), l.hi)
 }
 
-// UnpairedTail returns the messages of c after the last delivered one, except those sent while the receiver was down.
+// UnpairedTail returns the messages of c after the last that may have been delivered, except those sent while the receiver was down.
 // Without the receiver's log it returns all of them.
 func (t *Timeline) UnpairedTail(c Channel) []Proof {
 	p := t.Pair(c)
@@ -224,12 +224,41 @@ func (t *Timeline) UnpairedTail(c Channel) []Proof {
 		down = t.peerDowntimes(p.From, p.To)
 	}
 
+	first := t.sendsUpToVagueEnd(p)
 	for k, i := range p.Sends {
-		if p.ReceiveOf[k] >= 0 {
+		if p.ReceiveOf[k] >= 0 || k < first {
 			out = nil
 		} else if !inGaps(down, i) {
 			out = append(out, Proof{p.From, int(i)})
 		}
 	}
 	return out
+}
+
+// sendsUpToVagueEnd returns how many sends of p lead up to its last receive, if that is vague, and else 0.
+//
+// Equal messages are paired with the earliest sends, which is too early if some were lost or precede the receiver's log. So they
+// are counted from the last message of the link that certainly arrived before that receive.
+func (t *Timeline) sendsUpToVagueEnd(p *Pairing) int {
+	last := len(p.Receives) - 1
+	if !p.Blurred || !p.vagueR[last] {
+		return 0
+	}
+
+	sent, received := -1, -1
+	for c := range p.From.MessagesWith(Out, p.Channel.To) {
+		if c.From != p.Channel.From {
+			continue
+		}
+
+		other := t.Pair(c)
+		k := t.certainArrivals(other).last(func(at int) bool { return at < int(p.Receives[last]) })
+		if k >= 0 && int(other.Sends[k]) > sent {
+			sent, received = int(other.Sends[k]), int(other.Receives[other.ReceiveOf[k]])
+		}
+	}
+
+	sendsUpToIt := lastIndexBefore(p.Sends, sent+1) + 1
+	receivesAfterIt := last - lastIndexBefore(p.Receives, received+1)
+	return sendsUpToIt + receivesAfterIt
 }
