@@ -2,6 +2,7 @@ package hypotheses
 
 import (
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/model"
@@ -22,5 +23,30 @@ func TestSinceIsTheFirstErrorOfASeries(t *testing.T) {
 	Decide(r)
 	if since := r.Answer.Since; since == nil || *since != logStart.String() {
 		t.Errorf("%s: since %v, want %s", r.Answer.Headline, generic.Deref(since), logStart)
+	}
+}
+
+// A process logs nothing while it is down, which does not end the incident.
+func TestSinceIsTheExitBeforeARestart(t *testing.T) {
+	const exitAt = 1
+
+	for _, downtime := range []float64{5, 60, 500} {
+		logs := newLogBuilder()
+		start := func(at float64) {
+			logs.put("n1.log", at, model.Event{Symptom: &model.Symptom{Sign: model.StartedUp, Self: []string{"n1"}, Election: time.Second}})
+			logs.put("n1.log", at+0.5, model.Event{Symptom: &model.Symptom{Sign: model.RoleTaken}, Role: model.Leader})
+		}
+
+		start(0)
+		logs.put("n1.log", exitAt, model.Event{Symptom: &model.Symptom{Sign: model.Died, Trouble: model.PortInUse}})
+		start(exitAt + downtime)
+		logs.say("n1.log", downtime+30, model.Serving)
+
+		r := logs.judge()
+		Decide(r)
+		want := logStart + model.Stamp(exitAt*time.Second)
+		if since := generic.Deref(r.Answer.Since); since != want.String() {
+			t.Errorf("down for %v s: %s: since %s, want %s", downtime, r.Answer.Headline, since, want)
+		}
 	}
 }

@@ -75,7 +75,8 @@ func findIncidents(h *history.History, table *members.Logs) []*incident {
 			next++
 		}
 
-		if len(part) > 0 && covered < f.At && (h.SeparatesIncidents(f.At-until) || isOfOtherPeer(h, part, until, f)) {
+		followsGap := len(part) > 0 && covered < f.At && !endsDowntime(h, part, f)
+		if followsGap && (h.SeparatesIncidents(f.At-until) || isOfOtherPeer(h, part, until, f)) {
 			cut()
 		}
 		if len(part) == 0 {
@@ -89,6 +90,18 @@ func findIncidents(h *history.History, table *members.Logs) []*incident {
 		list[n-1].IsLast = true
 	}
 	return list
+}
+
+// endsDowntime reports whether f restarts a process whose exit is the last error of part. The gap has no errors because that
+// process was down. After a longer gap, the exit is not given as the cause of the restart either.
+func endsDowntime(h *history.History, part []*history.Fact, f *history.Fact) bool {
+	exit := part[len(part)-1]
+	if !f.BeginsRun || exit.Sign != model.Died || exit.By != f.By {
+		return false
+	}
+
+	startsBetween := history.Between(h.Runs[f.By.Index], exit.End+1, f.At-1)
+	return len(startsBetween) == 0 && f.At-exit.End <= h.Timeouts(history.LongQuiet)
 }
 
 // isOfOtherPeer reports whether an error begins another fault than the errors of part, which end at until: it follows a quiet
