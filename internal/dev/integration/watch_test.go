@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -28,9 +29,22 @@ func (e *idleEtcd) start(t *testing.T, members ...int) {
 			"--name", name, "--data-dir", filepath.Join(e.data, name), "--initial-cluster", cluster,
 			"--listen-peer-urls", url(i), "--initial-advertise-peer-urls", url(i),
 			"--listen-client-urls", url(i+3), "--advertise-client-urls", url(i+3),
+			"--heartbeat-interval", "200", // the longest for the default election timeout, so that few are late
 			"--unsafe-no-fsync") // a slow disk would be a fourth incident
-		Start(t, name, e.members[i])
+		startAhead(t, name, e.members[i])
 	}
+}
+
+// startAhead is Start with the highest priority. On busy cores, etcd logs late heartbeats, and watch announces a stage of a
+// recovery before it has diagnosed the next.
+func startAhead(t *testing.T, name string, cmd *exec.Cmd) *Process {
+	const highest = -20
+
+	p := Start(t, name, cmd)
+	if err := syscall.Setpriority(syscall.PRIO_PGRP, cmd.SysProcAttr.Pgid, highest); err != nil {
+		t.Logf("cannot raise the priority of %s, so this test needs idle cores: %v", name, err)
+	}
+	return p
 }
 
 // Three outages of an idle etcd give three alerts, three ends, and nothing else.
@@ -44,8 +58,8 @@ func TestWatchIdleEtcd(t *testing.T) {
 	raftdiag := Binary(t, "raftdiag")
 
 	etcd.start(t, 0, 1, 2)
-	lines := Start(t, "watch", exec.Command(raftdiag, "watch", "--quiet", etcd.logs))
-	alerts := Start(t, "watch -o json", exec.Command(raftdiag, "watch", "--quiet", "-o", "json", etcd.logs))
+	lines := startAhead(t, "watch", exec.Command(raftdiag, "watch", "--quiet", etcd.logs))
+	alerts := startAhead(t, "watch -o json", exec.Command(raftdiag, "watch", "--quiet", "-o", "json", etcd.logs))
 	alerts.Await(t, "the first diagnosis", time.Minute, func() error {
 		if got := alertStates(t, alerts.Output()); got != "fine" {
 			return fmt.Errorf("the states are %q", got)
