@@ -55,6 +55,9 @@ const (
 	ClientRequest = "client request"
 )
 
+// ClientServed is the What of a NoiseLine which shows that a client's request has succeeded.
+const ClientServed = "served"
+
 // MemberAddress is the What of a PeerRefuses from a node whose address differs from the one in the member list.
 const MemberAddress = "member address"
 

@@ -174,7 +174,7 @@ func (s *processSet) add(f *sourceFeed, e *model.Event) {
 	}
 
 	// A request that was served is the only evidence of health in the log of a client, and a tally shows how an election was won.
-	isEvidence := isNoise && (y.What == "served" || y.What == model.Tally)
+	isEvidence := isNoise && (y.What == model.ClientServed || y.What == model.Tally)
 	if isNoise && y.Condition == "" && !isEvidence && len(y.Members) == 0 && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
 		if key == (nameKey{}) && known || proc.names[key] {

@@ -52,6 +52,21 @@ func (e *Evidence) dropEarlyJoins() {
 	})
 }
 
+// dropEarlyClientDials drops the failed connections of a client that has started before its server, and is soon served.
+func (e *Evidence) dropEarlyClientDials() {
+	const longestStart = model.Stamp(time.Minute)
+
+	servedAt := map[*Member]model.Stamp{}
+	for _, m := range e.Members {
+		i := slices.IndexFunc(m.Lines, isServed)
+		if i >= 0 && m.Lines[i].Time != model.NoStamp && m.Lines[i].Time-m.FirstLineAt() <= longestStart {
+			servedAt[m] = m.Lines[i].Time
+		}
+	}
+
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return f.What() == model.ClientLink && f.End < servedAt[f.By] })
+}
+
 // dropUnknownCallers drops rejected connections from unidentified callers. It keeps them if the node never mentions a
 // leader, or if it ends without one and they come after it last had one.
 func (e *Evidence) dropUnknownCallers() {

@@ -92,6 +92,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropUnknownCallers()
 	e.dropStrayPlaintext()
 	e.dropEarlyJoins()
+	e.dropEarlyClientDials()
 	e.dropBatchSummaries()
 	e.dropStaleProbes()
 	e.dropStaleSuspicions()

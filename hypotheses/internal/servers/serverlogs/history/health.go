@@ -64,7 +64,11 @@ func (h *History) isOnlyServedClient() bool {
 	if len(h.Members) != 1 || h.LogsAsServer(h.Members[0]) {
 		return false
 	}
-	return slices.ContainsFunc(h.Members[0].Lines, func(s *timeline.Sighting) bool { return s.Symptom != nil && s.Symptom.What == "served" })
+	return slices.ContainsFunc(h.Members[0].Lines, isServed)
+}
+
+func isServed(s *timeline.Sighting) bool {
+	return s.Symptom != nil && s.Symptom.What == model.ClientServed
 }
 
 // HasOutlived reports whether a member kept logging for so long after an unrecognised error that the error says
