@@ -50,3 +50,32 @@ func TestSinceIsTheExitBeforeARestart(t *testing.T) {
 		}
 	}
 }
+
+// A client that is served may have used another server than the one that it could not dial.
+func TestSinceOfFailedDialsAtAClientsStart(t *testing.T) {
+	for name, c := range map[string]struct {
+		trouble model.Trouble
+		later   []float64 // the failures after it is served
+	}{
+		"the refusals go on": {model.Refused, []float64{9, 20}},
+		"the dials time out": {model.TimedOut, nil},
+	} {
+		logs := newLogBuilder()
+		fail := func(times ...float64) {
+			for _, at := range times {
+				dial := &model.Symptom{Sign: model.LinkDown, Trouble: c.trouble, What: model.ClientLink, Peer: []string{"10.0.0.3:2379"}}
+				logs.put("client.log", at, model.Event{Symptom: dial})
+			}
+		}
+
+		fail(0, 3)
+		logs.put("client.log", 8, model.Event{Symptom: &model.Symptom{Sign: model.NoiseLine, What: model.ClientServed}})
+		fail(c.later...)
+
+		r := logs.judge()
+		Decide(r)
+		if since := generic.Deref(r.Answer.Since); since != logStart.String() {
+			t.Errorf("%s: %s: since %q, want %s", name, r.Answer.Headline, since, logStart)
+		}
+	}
+}

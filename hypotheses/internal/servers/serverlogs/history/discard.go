@@ -52,7 +52,7 @@ func (e *Evidence) dropEarlyJoins() {
 	})
 }
 
-// dropEarlyClientDials drops the failed connections of a client that has started before its server, and is soon served.
+// dropEarlyClientDials drops the refused connections of a client that has started before its server, and is soon served.
 func (e *Evidence) dropEarlyClientDials() {
 	const longestStart = model.Stamp(time.Minute)
 
@@ -64,7 +64,18 @@ func (e *Evidence) dropEarlyClientDials() {
 		}
 	}
 
-	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return f.What() == model.ClientLink && f.End < servedAt[f.By] })
+	// If its dials go on failing, another server has served it.
+	for _, f := range e.Facts {
+		at, wasServed := servedAt[f.By]
+		isSoonAfter := wasServed && f.End >= at && f.At <= at+longestStart
+		if isSoonAfter && f.What() == model.ClientLink {
+			delete(servedAt, f.By)
+		}
+	}
+
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		return f.What() == model.ClientLink && f.Trouble == model.Refused && f.End < servedAt[f.By]
+	})
 }
 
 // dropUnknownCallers drops rejected connections from unidentified callers. It keeps them if the node never mentions a
