@@ -44,6 +44,9 @@ type StressRun struct {
 	// Failing are the processes on which the step failed. It is empty if that was the whole cluster.
 	Failing []string `json:"-"`
 
+	// StoppedMajority are the processes that the run has last stopped as a majority.
+	StoppedMajority []string `json:"-"`
+
 	FirstLost      *StressLoss     `json:"first_lost,omitempty"` // the oldest write that is known to be lost
 	Successes      []StressSuccess `json:"-"`                    // by their end
 	LongestWait    time.Duration   `json:"-"`                    // in which clients kept writing, and no write succeeded

@@ -90,7 +90,7 @@ func SayStress(run *model.StressRun) string {
 	case model.StressPassed:
 		return "The cluster passed " + steps + ", and failed none."
 	case model.StressUnfinished:
-		return "The run did not finish. It had passed " + steps + "."
+		return JoinSentences("The run did not finish. It had passed "+steps+".", run.Summary)
 	}
 	return run.Summary
 }

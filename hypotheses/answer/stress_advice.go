@@ -51,7 +51,7 @@ func adviseToMeasure(run *model.StressRun, quotesError bool) string {
 	case model.StressBehind:
 		return "Run the client's command by hand through that node, and compare the reply and its log with those of another node."
 	case model.StressNoMajority:
-		return "Stop a majority, and run the write command by hand. If the server's reply is an error, make the command test it."
+		return "Stop a majority, and run the write command by hand. If the server's reply is an error, make the command test it, or pass --ok."
 	case model.StressUnreadable:
 		return byHand("read")
 	case model.StressUnreliable:

@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -24,6 +25,7 @@ func SetStress(r *model.Report, run *model.StressRun) {
 
 	g := answer.GroupOfVerdict(r)
 	g.Stress = run
+	withdrawNoMajority(g)
 	if !run.Outcome.IsFailure() && answer.FailsAudit(g) { // in the lines after the last audit
 		run.Outcome = model.StressBreach
 	}
@@ -41,6 +43,21 @@ func SetStress(r *model.Report, run *model.StressRun) {
 		g.Verdict = model.Degraded
 	}
 	SetReportVerdict(r, 0)
+}
+
+// withdrawNoMajority leaves a run unfinished if its writes have succeeded with a majority of the voters in its logs. A journal counts
+// only the members of the Procfile.
+func withdrawNoMajority(g *model.Group) {
+	run := g.Stress
+	if run.Outcome != model.StressNoMajority || len(run.StoppedMajority) == 0 {
+		return
+	}
+
+	if leaves, _ := answer.LeavesMajority(g, slices.Concat(run.Nodes, run.Others), run.StoppedMajority); leaves {
+		run.Outcome, run.Output = model.StressUnfinished, ""
+		run.Summary = fmt.Sprintf("Writes could succeed while %s were stopped: those are no majority of the %d voters in the logs.",
+			phrase.List(run.StoppedMajority), g.Members.CountVoters())
+	}
 }
 
 // LeaveToJournal gives a run to a report whose groups are all unjudged. The outcome replaces their doubts.

@@ -53,7 +53,7 @@ const (
 	Cut        Kind = "cut"         // Links, Nodes, Peers
 	Healed     Kind = "healed"      // it ends all cuts
 	PowerLost  Kind = "power-lost"  // Disks; it follows the kill
-	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Ending, Step, Fault, and Output for the first error of its kind
+	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Ending or Reply, Step, Fault, and Output for the first of its kind
 	ReadFrom   Kind = "read"        // the same; OK says that it found the write
 	Put        Kind = "put"         // as Wrote, for a key of --linearizable
 	Got        Kind = "get"         // the same; OK says that it showed the state of the key, and N is the value, if there was one
@@ -92,6 +92,11 @@ type Record struct {
 	// Ending is the same for the calls of a run that have failed with the same exit code and error. It counts from 1.
 	Ending int `json:"ending,omitempty"`
 
+	// Reply is the same for the writes that have succeeded with the same [Reply]. It counts from 1, and is 0 if their success is certain.
+	Reply int `json:"reply,omitempty"`
+
+	IsCut bool `json:"cut,omitempty"` // the reply has broken off
+
 	Outcome model.StressOutcome `json:"outcome,omitempty"`
 	Summary string              `json:"summary,omitempty"`
 	Output  string              `json:"output,omitempty"`
@@ -120,4 +125,7 @@ type Origin struct {
 	Folder    string   `json:"folder,omitempty"`    // the working folder
 	Variables []string `json:"variables,omitempty"` // the names of those that the commands mention, and the environment had
 	Owner     string   `json:"owner,omitempty"`     // a hash of the user and the machine
+
+	// GuardsData says that the run would have refused a node whose command does not mention $DATA. Those up to 0.13 did not.
+	GuardsData bool `json:"guards_data,omitempty"`
 }

@@ -14,6 +14,10 @@ type ack struct {
 	began, ended time.Time
 }
 
+func (a ack) success() model.StressSuccess {
+	return model.StressSuccess{Began: model.Stamp(a.began.UnixNano()), Ended: model.Stamp(a.ended.UnixNano()), Log: a.log}
+}
+
 func (j *Journal) addSuccess(r Record) {
 	run := &j.Run
 	run.Acknowledged++
@@ -21,8 +25,7 @@ func (j *Journal) addSuccess(r Record) {
 	write := ack{step: run.Step, began: r.Since, ended: r.Time}
 	if len(r.Nodes) > 0 && !r.Since.IsZero() {
 		write.log = j.LogOf(r.Nodes[0])
-		run.Successes = append(run.Successes,
-			model.StressSuccess{Began: model.Stamp(r.Since.UnixNano()), Ended: model.Stamp(r.Time.UnixNano()), Log: write.log})
+		run.Successes = append(run.Successes, write.success())
 	}
 	j.acks[r.N] = write
 

@@ -40,7 +40,7 @@ func ListMarked(all []Operation) (marked []Operation) {
 func (j *Journal) Operations() []Operation {
 	list := make([]Operation, len(j.log.calls))
 	for i, c := range j.log.calls {
-		list[i] = Operation{Node: c.node, Key: cmp.Or(c.key, strconv.Itoa(c.n)), Value: c.n, IsPut: c.kind == Wrote || c.kind == Put,
+		list[i] = Operation{Node: c.node, Key: cmp.Or(c.key, strconv.Itoa(c.n)), Value: c.n, IsPut: c.isWrite(),
 			Says: c.describe(), Began: model.Stamp(c.began.UnixNano()), Ended: model.Stamp(c.ended.UnixNano()),
 			At: model.Position{Source: j.path, Line: c.line}}
 	}
@@ -50,7 +50,7 @@ func (j *Journal) Operations() []Operation {
 }
 
 func (c *call) describe() string {
-	o := model.StressOperation{IsPut: c.kind == Wrote || c.kind == Put, Value: c.n}
+	o := model.StressOperation{IsPut: c.isWrite(), Value: c.n}
 	switch {
 	case c.ok && c.kind == ReadFrom:
 		return fmt.Sprintf("read found %d", c.n)

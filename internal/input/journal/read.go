@@ -38,6 +38,9 @@ type Journal struct {
 	log          callLog
 	failedWrites []int // the $N of those that failed the step
 
+	outage             *Record // the failure of a step that the runner has passed
+	passedBeforeOutage int     // steps
+
 	// These are for a run without an outcome.
 	failure    *Record // that the runner has found
 	hasEscaped bool
@@ -55,7 +58,7 @@ func ReadIn(files Files, path string) (*Journal, error) {
 	defer file.Close()
 
 	j := &Journal{path: path, files: files, isRunning: map[string]bool{},
-		firstPuts: map[string]time.Time{}, linesAtStart: map[string]int64{},
+		firstPuts: map[string]time.Time{}, linesAtStart: map[string]int64{}, log: callLog{replies: map[int]Reply{}},
 		Run: model.StressRun{Outcome: model.StressUnfinished, Passed: []string{}}}
 	lines := bufio.NewScanner(file)
 	lines.Buffer(nil, longestLine)
@@ -96,6 +99,7 @@ func (j *Journal) add(r Record, line int64) error {
 		return nil
 	}
 
+	j.noteOutage(r)
 	run.End = formatTime(r.Time)
 	if line == 1 {
 		j.acks = map[int]ack{}
@@ -126,6 +130,8 @@ func (j *Journal) add(r Record, line int64) error {
 		j.addCut(r, line)
 	case Healed:
 		j.addHeal(r, line)
+	case MajorityStopped:
+		run.StoppedMajority = r.Nodes
 	case PowerLost:
 		// The kill and the restart before this one have only put the nodes on their mounts.
 		run.PowerLoss, j.staged = r.Disks, []string{"cut the power of all nodes"}
@@ -188,6 +194,7 @@ func (j *Journal) isReachable(nodes []string) bool {
 
 func (j *Journal) finish() {
 	j.judgeUnfinished()
+	j.failOnOutage()
 
 	run := &j.Run
 	for _, node := range run.Nodes {

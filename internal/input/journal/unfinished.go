@@ -3,6 +3,7 @@ package journal
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -21,10 +22,14 @@ type call struct {
 	began, ended time.Time
 	ok           bool
 	ending       ending
+	reply        int // see Record
 	hasExited    bool
+	isCut        bool
 	output       string // if it was the first to end so
 	line         int64
 }
+
+func (c *call) isWrite() bool { return c.kind == Wrote || c.kind == Put }
 
 // An ending is the same for calls that have failed for the same reason.
 type ending struct{ code, number int }
@@ -36,8 +41,13 @@ type callLog struct {
 	newest    time.Time // of all records
 	isClosed  bool      // the clock was set back, so later times cannot be compared with earlier ones
 
+	replies map[int]Reply // by their number
+
 	majorityStopped *Record // while that lasts
-	withoutMajority *Record // the failure for the writes that have succeeded in the first such period that has any
+
+	// These are of the first such period in which writes have succeeded: their $N, and the nodes that were stopped.
+	withoutMajority []int
+	stoppedNodes    []string
 }
 
 func (l *callLog) add(r Record, line int64) {
@@ -69,18 +79,19 @@ func (l *callLog) addCall(r Record, line int64) {
 		return
 	}
 
-	c := call{kind: r.Kind, node: r.Nodes[0], key: r.Key, n: r.N, began: r.Since, ended: r.Time, ok: r.OK, output: r.Output, line: line}
+	c := call{kind: r.Kind, node: r.Nodes[0], key: r.Key, n: r.N, began: r.Since, ended: r.Time, ok: r.OK,
+		reply: r.Reply, isCut: r.IsCut, output: r.Output, line: line}
 	if r.Exit != nil {
 		c.hasExited, c.ending = true, ending{*r.Exit, r.Ending}
 	}
 	l.calls = append(l.calls, c)
 
+	if _, isKnown := l.replies[r.Reply]; r.Reply != 0 && !isKnown {
+		l.replies[r.Reply] = NewReply(r.Output)
+	}
+
 	if stop := l.majorityStopped; stop != nil && r.Kind == Wrote && r.OK && r.Since.After(stop.Time) {
-		var earlier []int
-		if l.withoutMajority != nil {
-			earlier = l.withoutMajority.Writes
-		}
-		l.withoutMajority = DescribeNoMajority(append(earlier, r.N), stop.Nodes)
+		l.withoutMajority, l.stoppedNodes = append(l.withoutMajority, r.N), stop.Nodes
 	}
 }
 
@@ -102,11 +113,32 @@ func (j *Journal) judgeUnfinished() {
 		j.failure, j.log.withoutMajority = nil, nil
 	}
 
+	// What the runner has concluded rests on its own comparison of the replies.
+	if j.failure == nil {
+		j.dropRefusals()
+	}
+
 	// The order is the runner's.
-	failure := cmp.Or(j.failure, j.log.findLoss(j.findTimeout()), FindViolation(j.log.listHistories()), j.log.withoutMajority)
+	failure := cmp.Or(j.failure, j.log.findLoss(j.findTimeout()), FindViolation(j.log.listHistories()))
+	if failure == nil && len(j.log.withoutMajority) > 0 {
+		failure, j.Run.StoppedMajority = DescribeNoMajority(j.log.withoutMajority, j.log.stoppedNodes), j.log.stoppedNodes
+	}
 	if failure != nil {
 		j.setOutcome(*failure, j.log.findLine(failure.Witness))
 	}
+}
+
+// dropRefusals keeps the writes that may have been refused from accusing the cluster.
+func (j *Journal) dropRefusals() {
+	refused := j.log.dropRefusals()
+	j.log.withoutMajority = slices.DeleteFunc(j.log.withoutMajority, func(n int) bool { return refused[n] })
+
+	isRefused := map[model.StressSuccess]bool{}
+	for n := range refused {
+		isRefused[j.acks[n].success()] = true
+	}
+	j.Run.Successes = slices.DeleteFunc(j.Run.Successes, func(s model.StressSuccess) bool { return isRefused[s] })
+	j.Run.Acknowledged -= len(refused)
 }
 
 // findTimeout returns the run's --timeout.

@@ -59,7 +59,7 @@ func (r reader) listLost(isDistinct func(ending) bool) (lost []int) {
 	maps.DeleteFunc(suspects, func(_ int, isMissing bool) bool { return !isMissing })
 
 	usual := slices.DeleteFunc(r.listUsualEndings(), func(e ending) bool { return !isDistinct(e) })
-	isMiss := func(c call) bool { return !c.ok && c.hasExited && slices.Contains(usual, c.ending) }
+	isMiss := func(c call) bool { return !c.ok && c.hasExited && !c.isCut && slices.Contains(usual, c.ending) }
 	for _, n := range slices.Sorted(maps.Keys(suspects)) {
 		misses, lasted := r.countMisses(r.writes[n], isMiss)
 		misses.Suspects = len(suspects)
