@@ -289,7 +289,7 @@ func searchStress(t *testing.T, f *plantedFolder) {
 
 	flags := searchedCommand{name: "stress", formats: reportFormats + exportFormats}.toFiles(0)
 	output := f.shell(t, `printf 'n%s: node\n' 1 2 3 >Procfile
-		raftdiag stress Procfile --timeout 1s --out out/stress --write 'echo token=zebra1; false --password=zebra2'`+flags,
+		raftdiag stress Procfile --no-data --timeout 1s --out out/stress --write 'echo token=zebra1; false --password=zebra2'`+flags,
 		`node=cat "$LOG"; exec sleep 60`)
 	if !exists(filepath.Join(f.dir, "out", "stress0.json")) {
 		t.Errorf("stress wrote no report:\n%s", output)

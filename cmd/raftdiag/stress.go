@@ -67,8 +67,9 @@ Without namespaces, a default or random run also skips partitions, and says so. 
 does for power-loss, which also needs /dev/fuse.
 
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
-that survives its restarts. Clients get a new key $K and value $V for each write.
-They are one of these, of which the first two make hundreds of writes a second:
+that survives its restarts. Its command must mention that, so that no test key
+reaches existing data. Clients get a new key $K and value $V for each write. They
+are one of these, of which the first two make hundreds of writes a second:
 
   requests  --put and --get are METHOD http://URL BODY. Only a 2xx succeeds.
   --client  keeps running. It reads "put KEY VALUE" or "get KEY" on each line,
@@ -76,15 +77,16 @@ They are one of these, of which the first two make hundreds of writes a second:
   commands  --put exits with 0 only on success, and --get prints the value.
 
 For other services, --write and --read get a new number $N, and exit with 0 on success.
+If a refusal has a 2xx or exit code 0 too, say with --ok what a success has.
 
-A step fails if writes do not resume, a node exits or does not catch up, a write
+A step fails if writes stop, a node exits, hangs or does not catch up, a write
 succeeds without a majority, an acknowledged write cannot be read back, a read is
 stale under --linearizable, or the logs show a broken invariant. To name the bug,
 stress needs the statements of "raftdiag explain logging", or --trace. The logs, of
 at most %d MiB each, are kept for analyze and timeline.
 
-The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, and 1 for another
-failed step.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listSteps(append(stress.ExtraSteps(), stress.Random)...),
+The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, 1 for another
+failed step, and 64 for an unusable command or a full disk.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listSteps(append(stress.ExtraSteps(), stress.Random)...),
 			stress.MaxLogMiB),
 		Example: `  raftdiag stress Procfile --put 'POST http://localhost:800$I/$K $V' \
     --get 'GET http://localhost:800$I/$K' --linearizable
@@ -211,10 +213,14 @@ func (f *stressFlags) load(cmd *cobra.Command) (o *stress.Options, notes []strin
 		return nil, nil, exit.Usagef("--yes needs --from")
 	}
 
-	if o, err = f.listOptions(); err != nil {
+	if o, err = f.listOptions(cmd.Flags()); err != nil {
 		return nil, nil, err
 	}
 	if notes, err = f.planSteps(cmd.Flags(), o); err != nil {
+		return nil, nil, err
+	}
+
+	if err := f.guardData(cmd.Flags(), o, earlier); err != nil {
 		return nil, nil, err
 	}
 
@@ -232,6 +238,22 @@ func (f *stressFlags) load(cmd *cobra.Command) (o *stress.Options, notes []strin
 		err = earlier.approve(cmd, o, f.isConfirmed)
 	}
 	return o, notes, err
+}
+
+// guardData refuses nodes that may open their usual data. earlier is the run that --from repeats, or nil.
+func (f *stressFlags) guardData(flags *pflag.FlagSet, o *stress.Options, earlier *earlierRun) error {
+	if f.hasNoData {
+		return nil
+	}
+
+	err := o.CheckData()
+	o.Origin.GuardsData = err == nil
+
+	// Those nodes have had a run's writes already. The flag goes into the new journal, and so into its Repeat line.
+	if err != nil && earlier != nil && earlier.hasSameProcfile && !earlier.GuardsData {
+		return flags.Set("no-data", "true")
+	}
+	return err
 }
 
 // planSteps sets the steps of o and the time for shrinking them, and returns a note with the seed if that was used.

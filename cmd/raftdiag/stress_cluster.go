@@ -24,7 +24,7 @@ type stressCluster struct {
 	formatFiles       []string
 	folder            string // to which those paths are relative; empty for the working folder
 
-	put, get, client, write, read, setup, build string
+	put, get, client, write, read, okText, setup, build string
 
 	nodes       []string
 	allowed     []string
@@ -32,7 +32,7 @@ type stressCluster struct {
 	lag, rate   int
 	timeout     time.Duration
 
-	isTraced, isLinearizable, usesHostNetwork bool
+	isTraced, isLinearizable, usesHostNetwork, hasNoData bool
 }
 
 // mostLag catches a mistyped count. So many writes take about half an hour.
@@ -45,12 +45,14 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.put, "put", "", "`COMMAND` or HTTP request that sets the key $K to $V through node $I")
 	flags.StringVar(&c.get, "get", "", "`COMMAND` or HTTP request that gives the value of $K through node $I")
 	flags.StringVar(&c.client, "client", "", "in place of both: a lasting client `COMMAND`")
+	flags.StringVar(&c.okText, "ok", "", "a write succeeds only if its reply has `TEXT`, as for a server that refuses with HTTP 200")
 	flags.IntVar(&c.rate, "rate", stress.DefaultRate, "the highest `NUMBER` of writes a second")
 	flags.StringVar(&c.write, "write", "", "in place of --put: `COMMAND` or request that writes $N through node $I")
 	flags.StringVar(&c.read, "read", "", "in place of --get: `COMMAND` or request that succeeds if node $I has the write $N")
 	flags.BoolVar(&c.isLinearizable, "linearizable", false, "also overwrite and read a few keys through each node, and fail on a stale read")
 	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
 	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start, on the host's network")
+	flags.BoolVar(&c.hasNoData, "no-data", false, "run nodes whose commands do not mention $DATA, since they have no data to protect")
 	flags.BoolVar(&c.usesHostNetwork, "host-network", false, "let nodes and clients reach this machine's network, and not only each other")
 	flags.IntSliceVar(&c.sharedPorts, "shared-port", nil,
 		"on the host's network: a `PORT` that may be in use, since it is no node's (repeatable)")
@@ -119,11 +121,14 @@ func (c *stressCluster) resolveAll(paths []string) (resolved []string) {
 }
 
 // listOptions checks the arguments, and reads the files that they name.
-func (c *stressCluster) listOptions() (o *stress.Options, err error) {
+func (c *stressCluster) listOptions(flags *pflag.FlagSet) (o *stress.Options, err error) {
 	o = &stress.Options{Write: cmp.Or(c.put, c.client, c.write), Read: cmp.Or(c.get, c.client, c.read),
 		HasKeys: c.put+c.client != "", IsLasting: c.client != "", Rate: c.rate,
 		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout, IsLinearizable: c.isLinearizable,
 		UsesHostNetwork: c.usesHostNetwork, SharedPorts: c.sharedPorts, Allowed: c.allowed}
+	if flags.Changed("ok") {
+		o.OKText = &c.okText
+	}
 
 	switch {
 	case !stress.IsSupported:
@@ -132,6 +137,8 @@ func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 		return nil, exit.Usagef("stress needs a Procfile and --put or --write, or --client (hint: raftdiag stress --help)")
 	case c.client != "" && c.put+c.get+c.write+c.read != "":
 		return nil, exit.Usagef("--client cannot be combined with --put, --get, --write or --read")
+	case c.client != "" && o.OKText != nil:
+		return nil, exit.Usagef("--ok cannot be combined with --client (hint: have the client answer a refusal with error TEXT)")
 	case c.put+c.get != "" && c.write+c.read != "":
 		return nil, exit.Usagef("--put and --get cannot be combined with --write or --read (hint: each of them gets $K, $V and $N)")
 	case c.isLinearizable && (!o.HasKeys || strings.TrimSpace(o.Read) == ""):

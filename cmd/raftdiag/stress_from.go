@@ -26,7 +26,8 @@ import (
 // An earlierRun is the run that --from repeats.
 type earlierRun struct {
 	journal.Origin
-	path string // of its journal
+	path            string // of its journal
+	hasSameProcfile bool   // the user has named no other
 }
 
 func (f *stressFlags) earlierJournal() string {
@@ -58,13 +59,14 @@ func (f *stressFlags) adopt(flags *pflag.FlagSet) (*earlierRun, error) {
 		}
 	}
 
-	if f.procfile == "" {
+	earlier := &earlierRun{Origin: j.Origin, path: path, hasSameProcfile: f.procfile == ""}
+	if earlier.hasSameProcfile {
 		f.procfile = stored.Arg(0)
 	}
 	if len(f.steps) == 0 {
 		f.steps = j.ListSteps()
 	}
-	return &earlierRun{j.Origin, path}, copyFlags(flags, stored)
+	return earlier, copyFlags(flags, stored)
 }
 
 // anchorPaths makes the paths that the user has typed independent of the folder.
@@ -87,7 +89,7 @@ func copyFlags(flags, stored *pflag.FlagSet) (err error) {
 	hasKeys, hasNumbers := flags.Changed("put") || flags.Changed("get"), flags.Changed("write") || flags.Changed("read")
 	isLasting := flags.Changed("client")
 	isReplaced := map[string]bool{"write": hasKeys || isLasting, "read": hasKeys || isLasting,
-		"put": hasNumbers || isLasting, "get": hasNumbers || isLasting, "client": hasKeys || hasNumbers}
+		"put": hasNumbers || isLasting, "get": hasNumbers || isLasting, "client": hasKeys || hasNumbers, "ok": isLasting}
 
 	stored.Visit(func(flag *pflag.Flag) {
 		if flags.Changed(flag.Name) || isReplaced[flag.Name] {

@@ -11,6 +11,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 )
 
+// A head keeps the first MiB that is written to it.
+type head []byte
+
+func (h *head) Write(p []byte) (int, error) {
+	const most = 1 << 20
+	*h = append(*h, p[:min(len(p), most-len(*h))]...)
+	return len(p), nil
+}
+
 // build runs the command of --build where the nodes run. It has no timeout, and its output is shown only if it fails.
 func (o *Options) build(ctx context.Context) error {
 	if o.Build == "" {

@@ -5,20 +5,14 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
-const (
-	mostSearched = 1 << 20 // bytes of a client's output in which a value is sought
-	mostQuoted   = 1000    // bytes of it that are kept
-
-	// noExit is the code of a client that timed out, or was ended by a signal.
-	noExit = -1
-)
+// noExit is the code of a client that timed out, or was ended by a signal.
+const noExit = -1
 
 // A result is how a call ended.
 type result struct {
@@ -28,28 +22,27 @@ type result struct {
 	text   string // the start of its output, on one line
 	output string // text, with the variables and the exit status
 
-	isOfServer bool // see response
+	reply journal.Reply // of a write that has succeeded
+
+	isOfServer, isCut bool // see response
 }
 
-// A head keeps the first bytes that are written to it.
-type head []byte
-
-func (h *head) Write(p []byte) (int, error) {
-	*h = append(*h, p[:min(len(p), mostSearched-len(*h))]...)
-	return len(p), nil
-}
+// isWhole reports whether a call has ended with all that the server had to say.
+func (r result) isWhole() bool { return r.code != noExit && !r.isCut }
 
 // A response is what a client has got, by any of the three ways to make a call.
 type response struct {
 	code       int
-	status     string // as in "exit status 1" or "HTTP 503"
-	output     []byte
-	isOfServer bool // it has certainly come from a server; a shell command does not show that
+	status     string  // as in "exit status 1" or "HTTP 503"
+	output     *output // may be nil
+	isOfServer bool    // it has certainly come from a server; a shell command does not show that
+	isCut      bool    // the reply has broken off, so it does not show that a value is missing
 }
 
 // call makes a write or a read through a node, and gives it up after limit.
 func (c *clients) call(kind journal.Kind, target *node, x item, limit time.Duration) result {
 	isWrite := kind == journal.Wrote
+	c.silences.noteCall(route{kind, target})
 
 	var got response
 	switch requests := c.requests[kind]; {
@@ -60,12 +53,28 @@ func (c *clients) call(kind journal.Kind, target *node, x item, limit time.Durat
 	default:
 		got = c.callShell(c.commandOf(kind), target, x, limit)
 	}
-	return c.newResult(got, target, x)
+
+	if got.code != noExit {
+		c.silences.noteResponse(route{kind, target})
+	}
+
+	r := c.newResult(got, target, x)
+	switch {
+	case !isWrite || !r.ok:
+	case !got.output.hasSought:
+		r.ok = false
+		c.hasMissedOKText.Store(true)
+	default:
+		r.reply = journal.NewReply(r.text)
+	}
+	return r
 }
 
 func (c *clients) newResult(got response, target *node, x item) result {
-	r := result{ok: got.code == 0, code: got.code, isOfServer: got.isOfServer, values: c.workload.findValues(got.output)}
-	r.text = strings.Join(strings.Fields(string(got.output[:min(len(got.output), mostQuoted)])), " ")
+	r := result{ok: got.code == 0, code: got.code, isOfServer: got.isOfServer, isCut: got.isCut}
+	if got.output != nil {
+		r.values, r.text = got.output.listValues(), got.output.quote()
+	}
 	r.output = fmt.Sprintf("I=%d %s, %s: %s", target.position, c.label(x), got.status, cmp.Or(r.text, "no output"))
 	return r
 }
@@ -75,8 +84,8 @@ func (c *clients) callShell(command string, target *node, x item, limit time.Dur
 	cmd := shellCommand(command, slices.Concat(c.Env, target.variables, c.workload.variables(x))...)
 	cmd.Dir = c.Origin.Folder
 
-	var output head
-	g, err := c.siteOf(clientNamespace).startGroup(cmd, &output)
+	output := c.newOutput()
+	g, err := c.siteOf(clientNamespace).startGroup(cmd, output)
 	if err != nil {
 		c.abort(fmt.Errorf("start a client: %w", err))
 		return response{code: noExit}
@@ -90,7 +99,7 @@ func (c *clients) callShell(command string, target *node, x item, limit time.Dur
 	case <-c.ctx.Done():
 	}
 	g.close()
-	return response{code: code, status: status, output: output}
+	return response{code: code, status: status, output: output, isCut: code == curlPartialReply}
 }
 
 // label returns the variable by which the user's commands know a write.

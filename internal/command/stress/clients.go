@@ -27,8 +27,13 @@ type write struct {
 	node         *node
 	began, ended time.Time // ended is zero while it runs
 	ok           bool
-	output       string // as in a result
+	output, text string        // as in a result
+	reply        journal.Reply // if it has succeeded
 	isNearFault  bool
+}
+
+func (w *write) end(r result) {
+	w.ended, w.ok, w.output, w.text, w.reply = time.Now(), r.ok, r.output, r.text, r.reply
 }
 
 // clients make the user's calls.
@@ -49,13 +54,18 @@ type clients struct {
 	http     *http.Client
 	pool     clientPool
 
+	silences        silences
+	outage          outageClock
+	hasMissedOKText atomic.Bool // a write has failed only for that
+
 	mu           sync.Mutex
-	writes       []write        // by their beginning
-	acks         []int          // the indexes of those that succeeded, by their end
-	fastest      time.Duration  // of those
-	lastFault    time.Time      // when one began or ended
-	nearUntil    int            // the length of acks up to which writes are near that
-	endings      map[ending]int // of failed calls, numbered from 1
+	writes       []write               // by their beginning
+	acks         []int                 // the indexes of those that succeeded, by their end
+	fastest      time.Duration         // of those
+	lastFault    time.Time             // when one began or ended
+	nearUntil    int                   // the length of acks up to which writes are near that
+	endings      map[ending]int        // of failed calls, numbered from 1
+	replies      map[journal.Reply]int // to the writes that have succeeded, likewise
 	hasSucceeded map[journal.Kind]bool
 	successes    int // of reads and writes
 }
@@ -63,7 +73,8 @@ type clients struct {
 // newClients returns clients without nodes and a journal. They must be closed, once ctx has ended or no call runs.
 func newClients(ctx context.Context, o *Options, abort context.CancelCauseFunc) (c *clients, err error) {
 	c = &clients{Options: o, ctx: ctx, abort: abort, workload: newWorkload(time.Now()), requests: map[journal.Kind][]request{},
-		endings: map[ending]int{}, hasSucceeded: map[journal.Kind]bool{}}
+		endings: map[ending]int{}, replies: map[journal.Reply]int{}, hasSucceeded: map[journal.Kind]bool{}}
+	c.silences.reset()
 	c.http, c.pool.idle = c.newHTTPClient(), map[*node][]*lastingClient{}
 
 	for _, kind := range []journal.Kind{journal.Wrote, journal.ReadFrom} {
@@ -111,7 +122,7 @@ func (c *clients) record(kind journal.Kind, target *node, x item, began time.Tim
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
-	record := journal.Record{Kind: kind, N: x.n, Nodes: []string{target.name}, Since: began.UTC(), OK: r.ok}
+	record := journal.Record{Kind: kind, N: x.n, Nodes: []string{target.name}, Since: began.UTC(), OK: r.ok, IsCut: r.isCut}
 	if c.HasKeys {
 		record.Key = x.key
 	}
@@ -122,6 +133,10 @@ func (c *clients) record(kind journal.Kind, target *node, x item, began time.Tim
 		c.successes++
 	} else {
 		record.Ending, record.Output = c.numberEnding(r)
+	}
+	if r.ok && (kind == journal.Wrote || kind == journal.Put) {
+		c.outage.noteSuccess(began)
+		record.Reply, record.Output = c.numberReply(r)
 	}
 	c.journal.Add(record)
 
@@ -145,6 +160,17 @@ func (c *clients) numberEnding(r result) (number int, quote string) {
 		return number, ""
 	}
 	return number, r.text
+}
+
+// numberReply is numberEnding for a write that has succeeded. The number is 0 if its reply is not to be compared with others.
+func (c *clients) numberReply(r result) (number int, quote string) {
+	number, isKnown := c.replies[r.reply]
+	if isKnown || c.declaresSuccess() || len(c.replies) == mostErrors {
+		return number, ""
+	}
+
+	c.replies[r.reply] = len(c.replies) + 1
+	return len(c.replies), r.text
 }
 
 // read looks for a write through a node. It may take until deadline, and always for the grace.
@@ -190,7 +216,7 @@ func (c *clients) endWrite(i int, r result) {
 	defer c.mu.Unlock()
 
 	w := &c.writes[i]
-	w.ended, w.ok, w.output = time.Now(), r.ok, r.output
+	w.end(r)
 	w.node.openWrites.Add(-1)
 	if !r.ok {
 		return
@@ -250,6 +276,8 @@ func (c *clients) acknowledgedSince(t time.Time) []write {
 	first := sort.Search(len(c.writes), func(i int) bool { return c.writes[i].began.After(t) })
 	return filter(c.writes[first:], func(w write) bool { return w.ok })
 }
+
+func (c *clients) listAcknowledged() []write { return c.acknowledgedSince(time.Time{}) }
 
 // servedSince is acknowledgedSince without the writes through a node that is cut off.
 func (c *clients) servedSince(t time.Time) []write {

@@ -18,12 +18,11 @@ var (
 // readEnvFile returns the variables of a .env file, apart from our own. Their values are not expanded. A line that is no assignment
 // is an error if isNeeded holds for its first word. The other lines may be meant for another tool.
 func readEnvFile(path string, isNeeded func(name string) bool) (map[string]string, error) {
-	data, err := readTextFile(path)
+	text, err := readTextFile(path)
 	if err != nil {
 		return nil, err
 	}
 
-	text := strings.ReplaceAll(string(data), "\r\n", "\n")
 	values := map[string]string{}
 	for rest := text; rest != ""; {
 		if m := assignment.FindStringSubmatch(rest); m != nil {

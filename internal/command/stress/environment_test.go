@@ -23,6 +23,7 @@ func TestReadEnvFile(t *testing.T) {
 		"A='$x \"\nB=1'\nC=\"a\\n\\\"b\" # c":                           "map[A:$x \"\nB=1 C:a\n\"b] <nil>",
 		"\xff\xfeA\x00=\x00$\x00B\x00":                                  "map[A:$B] <nil>",
 		"A\x00=\x00$\x00B\x00":                                          "or with -f UTF-32)",
+		"A=1\r# note\rB=2\r":                                            "map[A:1 B:2] <nil>",
 		"I=9\nDATA=/srv":                                                "map[] <nil>",
 		"A=1\n\nB='open":                                                ".env:3: want NAME=VALUE, with each quote closed",
 		"A=a\x00b":                                                      ".env:1: want NAME=VALUE, with each quote closed",

@@ -97,11 +97,3 @@ func (n *node) findLastLine() int64 {
 	}
 	return 0
 }
-
-// explainStorage returns the error for a file of the run that cannot be written, as on a full disk. That is no fault of the cluster.
-func explainStorage(err error) error {
-	if err == nil {
-		return nil
-	}
-	return exit.Usagef("%w (hint: free some space, or choose other folders with --out and TMPDIR)", err)
-}

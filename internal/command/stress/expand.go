@@ -100,7 +100,10 @@ var (
 
 // ListFiles returns the .env beside the Procfile, and the files that the commands name, such as scripts and configuration files.
 func (o *Options) ListFiles() []string {
-	files := []string{o.Procfile.envFile()}
+	return selectRegular(append(o.listNamedFiles(), o.Procfile.envFile()))
+}
+
+func (o *Options) listNamedFiles() (files []string) {
 	for _, command := range o.expandCommands(o.listPorts(o.firstPort)) {
 		dir := o.Origin.Folder
 		if command.isOfProcess() || command.Name == buildFlag {
@@ -118,7 +121,11 @@ func (o *Options) ListFiles() []string {
 			files = append(files, path)
 		}
 	}
+	return selectRegular(files)
+}
 
+// selectRegular returns the paths of regular files, sorted and once each.
+func selectRegular(files []string) []string {
 	slices.Sort(files)
 	return filter(slices.Compact(files), func(path string) bool {
 		info, err := os.Stat(path)

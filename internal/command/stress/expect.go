@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -22,7 +23,7 @@ func (r *run) expectWrites(count int) error {
 			return err
 		}
 		if !ok {
-			return r.describeNoWrites(since, waited)
+			return cmp.Or(r.checkMajorityRuns(), error(r.describeNoWrites(since, waited)))
 		}
 	}
 	return nil
@@ -44,6 +45,11 @@ func (r *run) describeNoWrites(since time.Time, waited time.Duration) *failure {
 		return f
 	}
 
+	if r.clients.hasMissedOKText.Load() {
+		f.Summary += " No reply has had the text of --ok."
+		return f
+	}
+
 	// Some programs log only the writes that arrive at a leader.
 	if r.seen.showsMembers && r.seen.leader != nil && !r.seen.showsArrival {
 		f.Summary += " No node has logged the arrival of a write, so the command may be wrong."
@@ -57,6 +63,9 @@ const fewTerms = 3
 // awaitThroughElections waits for a write, and begins again after a wait in which the logs show a new term. With election timeouts of
 // 10 to 15 s, one split vote uses up the default timeout. More than a few terms are no bad luck.
 func (r *run) awaitThroughElections(holds func() bool) (ok bool, waited time.Duration, err error) {
+	r.isAwaitingWrite = true
+	defer func() { r.isAwaitingWrite = false }()
+
 	first, doing := r.seen.term, "waiting for a write to succeed"
 	for {
 		before := r.seen.term
@@ -102,6 +111,19 @@ func (r *run) checkNoneSucceeded(since time.Time, stopped []*node) error {
 		return nil
 	}
 
+	if err := r.observeAll(); err != nil {
+		return err
+	}
+	if leaves, _ := r.leavesMajority(stopped); leaves {
+		r.noteUntested("a stopped majority (" + phrase.List(namesOf(stopped)) + " were no majority of the voters in the logs)")
+		return nil
+	}
+
+	succeeded, err := r.dropRefusals(succeeded)
+	if err != nil {
+		return err
+	}
+
 	f := &failure{*journal.DescribeNoMajority(numbersOf(succeeded), namesOf(stopped))}
 	f.Output = succeeded[0].output
 	return f
@@ -116,6 +138,8 @@ func (r *run) expectRecovery(cover coverage) error {
 	if err := r.expectWrites(someWrites); err != nil {
 		return err
 	}
+	r.clients.silences.reset() // calls may wait for as long as the cluster has no leader
+
 	if err := r.observe(); err != nil {
 		return err
 	}
@@ -128,10 +152,16 @@ func (r *run) expectRecovery(cover coverage) error {
 	if err := r.expectService(); err != nil {
 		return err
 	}
+	if err := r.expectResponses(journal.Wrote); err != nil {
+		return err
+	}
 
 	// This comes before the audit's result, since it shows whether a breach has lost data.
 	if r.Read != "" {
 		if err := r.expectReads(since, cover); err != nil {
+			return err
+		}
+		if err := r.expectResponses(journal.ReadFrom); err != nil {
 			return err
 		}
 	}
@@ -140,22 +170,33 @@ func (r *run) expectRecovery(cover coverage) error {
 			return err
 		}
 	}
-	return r.expectNoBreach()
+	if err := r.expectNoBreach(); err != nil {
+		return err
+	}
+	return r.expectEndOfOutage()
 }
+
+// A service is how a node ends writes. Many clients have one exit code for all errors, so their text counts too.
+type service struct {
+	code              int
+	hasReachedNothing bool
+}
+
+func serviceOf(r result) service { return service{r.code, r.hasReachedNothing()} }
 
 // expectService waits until each restarted node ends a write as some node did before the restart. A follower may refuse writes,
 // but a node whose API never returns gives another exit code, such as that for a refused connection.
 func (r *run) expectService() error {
 	restarted := filter(r.nodes, func(n *node) bool { return n.isRestarted })
-	isUsual := func(code int) bool { return code == 0 || slices.Contains(r.usualCodes, code) }
+	isUsual := func(x service) bool { return x.code == 0 || slices.Contains(r.usualServices, x) }
 	defer r.announce(r.Timeout, "waiting for %s to serve clients again", phrase.List(namesOf(restarted)))()
 
-	var codes []int
+	var services []service
 	pending, deadline := r.nodes, time.Now().Add(r.Timeout)
 	ok, err := r.poll(r.Timeout, probeInterval, func() (bool, error) {
 		results := mapInParallel(pending, func(n *node) result {
 			// Where no node has kept a client waiting, a slow response is worth the wait.
-			if n.isRestarted && !isUsual(noExit) {
+			if n.isRestarted && !isUsual(serviceOf(result{code: noExit})) {
 				return r.clients.probe(n, max(time.Until(deadline), r.clients.patience()))
 			}
 			return r.clients.probe(n, r.clients.patience())
@@ -163,10 +204,10 @@ func (r *run) expectService() error {
 
 		var failing []*node
 		for i, n := range pending {
-			if n.isRestarted && !isUsual(results[i].code) {
+			if n.isRestarted && !isUsual(serviceOf(results[i])) {
 				failing = append(failing, n)
 			} else {
-				codes = append(codes, results[i].code)
+				services = append(services, serviceOf(results[i]))
 			}
 		}
 		pending = failing
@@ -184,7 +225,7 @@ func (r *run) expectService() error {
 	}
 
 	// A code from the first step may be that of a node that was still starting, so only the newest ones count.
-	r.usualCodes = codes
+	r.usualServices = services
 	for _, n := range restarted {
 		n.isRestarted = false
 	}

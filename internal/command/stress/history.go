@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -35,7 +36,7 @@ func (r *run) checkHistory(err error) error {
 	}
 
 	if violation := journal.FindViolation(histories); violation != nil {
-		return &failure{*violation}
+		return cmp.Or(r.checkNoRefusal(r.registers.listUnread(violation.Witness)), error(&failure{*violation}))
 	}
 	return err
 }

@@ -14,6 +14,7 @@ import (
 func TestReadProcfile(t *testing.T) {
 	for text, want := range map[string]string{
 		"\uFEFF# nodes\r\n\na: x :1\r\nb-2:y\nc_3: z # z": "[a b-2 c_3] [x :1 y z # z]",
+		"a: x\rb: y\rc: z\r":                              "[a b c] [x y z]",
 
 		"a: x\n\n./kv --port :1":          "Procfile:3: want NAME: COMMAND",
 		"\xfe\xff\x00a\x00:\x00x":         "has 1 node",
@@ -29,6 +30,25 @@ func TestReadProcfile(t *testing.T) {
 		}
 		if got := fmt.Sprint(ReadProcfile(path)); !strings.Contains(got, want) {
 			t.Errorf("%.40q: got %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestCheckData(t *testing.T) {
+	const safe = `./kv -dir "$DATA"`
+	for _, c := range []struct {
+		commands, members []string
+		want              string
+	}{
+		{[]string{safe, "cd ${DATA} && kv", `DATA="$DATA" ./start.sh`}, nil, "<nil>"},
+		{[]string{safe, safe, "DATA=data ./start.sh"}, nil, "the command of c does not mention"},
+		{[]string{"kv -dir $DATA_DIR", safe, "kv $DATABASE"}, nil, "the commands of a and c do not mention"},
+		{[]string{safe, safe, safe, "proxy"}, nil, "pass --nodes a,b,c"},
+		{[]string{safe, safe, safe, "proxy"}, []string{"a", "b", "c"}, "<nil>"},
+	} {
+		o := Options{Procfile: &Procfile{Names: []string{"a", "b", "c", "d"}[:len(c.commands)], Commands: c.commands}, Members: c.members}
+		if got := fmt.Sprint(o.CheckData()); !strings.Contains(got, c.want) {
+			t.Errorf("%q: got %s, want %s", c.commands, got, c.want)
 		}
 	}
 }

@@ -25,8 +25,8 @@ type lastingClient struct {
 	site    site
 	input   *os.File
 	output  *os.File
-	answers chan []byte // closed at the end of its output
-	errors  tail        // its standard error; may be read once the group is closed
+	answers chan *output // closed at the end of its output
+	errors  tail         // its standard error; may be read once the group is closed
 }
 
 // The codes of the answers other than ok.
@@ -110,13 +110,17 @@ func (c *clients) callLasting(target *node, x item, isWrite bool, limit time.Dur
 	}
 
 	client.close()
-	return response{code: noExit, status: "no answer within " + phrase.Duration(limit), output: client.errors}
+	return response{code: noExit, status: "no answer within " + phrase.Duration(limit), output: outputOf(client.errors)}
 }
 
-func parseAnswer(answer []byte, isWrite bool) (r response, isValid bool) {
-	switch word, rest, _ := bytes.Cut(bytes.TrimSpace(answer), []byte(" ")); {
+func parseAnswer(answer *output, isWrite bool) (r response, isValid bool) {
+	rest := new(*answer)
+	word, text, _ := bytes.Cut(bytes.TrimSpace(answer.head), []byte(" "))
+	rest.head = text
+
+	switch {
 	case string(word) == "ok":
-		return response{status: "ok", output: rest, isOfServer: true}, true
+		return response{status: "ok", output: rest, isOfServer: true, isCut: answer.lacksEnd}, true
 	case string(word) == "none" && !isWrite:
 		return response{code: answeredNone, status: "none", isOfServer: true}, true
 	case string(word) == "error":
@@ -125,9 +129,9 @@ func parseAnswer(answer []byte, isWrite bool) (r response, isValid bool) {
 	return response{code: noExit}, false
 }
 
-func refuseAnswer(answer []byte, when string) error {
+func refuseAnswer(answer *output, when string) error {
 	return exit.Usagef("--client answered %.100q %s (hint: print one line for each call: ok, ok VALUE, none or error TEXT; "+
-		"print all else to standard error)", secrets.Hide(string(answer)), when)
+		"print all else to standard error)", secrets.Hide(answer.quote()), when)
 }
 
 // describeExit returns the response of a client whose output has ended.
@@ -148,7 +152,7 @@ func (c *clients) describeExit(client *lastingClient, timeout <-chan time.Time) 
 	}
 
 	client.close()
-	r.output = client.errors
+	r.output = outputOf(client.errors)
 	return r
 }
 
@@ -184,7 +188,7 @@ func (c *clients) startClient(target *node, where site) (*lastingClient, error) 
 	}
 	defer stdin.Close()
 
-	output, stdout, err := os.Pipe()
+	answers, stdout, err := os.Pipe()
 	if err != nil {
 		return nil, errors.Join(err, input.Close())
 	}
@@ -193,22 +197,38 @@ func (c *clients) startClient(target *node, where site) (*lastingClient, error) 
 	cmd := shellCommand(c.Write, slices.Concat(c.Env, target.variables, []string{unbufferedPython})...)
 	cmd.Dir, cmd.Stdin, cmd.Stdout = c.Origin.Folder, stdin, stdout
 
-	client := &lastingClient{site: where, input: input, output: output, answers: make(chan []byte)}
+	client := &lastingClient{site: where, input: input, output: answers, answers: make(chan *output)}
 	if client.group, err = where.startGroup(cmd, &client.errors); err != nil {
-		return nil, errors.Join(err, input.Close(), output.Close())
+		return nil, errors.Join(err, input.Close(), answers.Close())
 	}
 
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(client.answers)
-
-		lines := bufio.NewScanner(output)
-		lines.Buffer(nil, mostSearched)
-		for lines.Scan() {
-			client.answers <- slices.Clone(lines.Bytes())
-		}
+		c.readAnswers(client)
 	}()
 	return client, nil
+}
+
+// readAnswers passes on each line that a client prints, of any length.
+func (c *clients) readAnswers(client *lastingClient) {
+	lines, answer := bufio.NewReader(client.output), c.newOutput()
+	for {
+		part, err := lines.ReadSlice('\n')
+		_, _ = answer.Write(part)
+		if errors.Is(err, bufio.ErrBufferFull) {
+			continue
+		}
+
+		answer.lacksEnd = err != nil
+		if len(answer.head) > 0 {
+			client.answers <- answer
+		}
+		if err != nil {
+			return
+		}
+		answer = c.newOutput()
+	}
 }
 
 func (client *lastingClient) close() {

@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -49,9 +50,14 @@ func (r *run) examineMissing(x reading, readers []*node) (isSettled bool, err er
 	}
 
 	if lost := filter(t.window(), isLost); len(lost) > 0 {
+		acknowledged, err := r.dropRefusals(writesOf(lost))
+		if err != nil {
+			return false, err
+		}
+
 		// Where a sample of older writes shows a loss, the others are likely to have more.
-		isInSample := x.skipsNew || x.isSample && x.node.hasFound[lost[0].n]
-		return false, r.locateLoss(x.node, writesOf(lost), len(lost) < len(t.suspects) || isInSample, readers)
+		isInSample := x.skipsNew || x.isSample && x.node.hasFound[acknowledged[0].n]
+		return false, r.locateLoss(x.node, acknowledged, len(lost) < len(t.suspects) || isInSample, readers)
 	}
 	if t.hasLostControls(1) {
 		return false, nil
@@ -60,7 +66,7 @@ func (r *run) examineMissing(x reading, readers []*node) (isSettled bool, err er
 	// A suspect that got its turn late has had too few reads. It stays due.
 	isLasting := func(s *suspect) bool { return len(s.reads) > 0 && time.Since(s.since) > r.Timeout/2 }
 	if failing := filter(t.window(), isLasting); len(failing) > 0 {
-		return false, r.describeUnreliable(x.node, t, failing)
+		return false, cmp.Or(r.checkNoRefusal(writesOf(failing)), error(r.describeUnreliable(x.node, t, failing)))
 	}
 	return true, nil
 }

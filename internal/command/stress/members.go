@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
@@ -92,6 +93,32 @@ func (r *run) listVoters() (voters []*node, isComplete bool) {
 	voters = filter(r.nodes, func(n *node) bool { return !slices.Contains(r.seen.nonVoters, n) })
 	lacksVoter := r.seen.showsMembers && r.seen.voters > len(voters)
 	return voters, len(voters) >= leastVoters && !lacksVoter
+}
+
+// leavesMajority is [answer.LeavesMajority] for the last observation, which must be of the whole logs.
+func (r *run) leavesMajority(stopped []*node) (leaves, isKnown bool) {
+	if r.seen.group == nil {
+		return false, false
+	}
+	return answer.LeavesMajority(r.seen.group, namesOf(r.processes), namesOf(stopped))
+}
+
+// checkMajorityRuns returns an error if a step that was meant to stop a minority has left the voters in the logs without a majority.
+func (r *run) checkMajorityRuns() error {
+	stopped := filter(r.nodes, func(n *node) bool { return !n.isUp.Load() || n.isApart() })
+	if len(stopped) == 0 {
+		return nil
+	}
+	if err := r.observeAll(); err != nil {
+		return err
+	}
+
+	hadMajority, _ := r.leavesMajority(nil)
+	if leaves, isKnown := r.leavesMajority(stopped); leaves || !isKnown || !hadMajority {
+		return nil
+	}
+	return exit.Usagef("the logs show %s, and the Procfile runs no majority of them without %s, so no write can succeed in this step "+
+		"(hint: start each voter in the Procfile)", phrase.CountOf(r.seen.group.Members.CountVoters(), "voter"), phrase.List(namesOf(stopped)))
 }
 
 // assignRoles returns the roles for each turn of a step. If the logs show no leader, each voter takes that role once.

@@ -38,7 +38,8 @@ type node struct {
 	isRestarted bool // since it last served a client
 	hasLed      bool // while all writes were read back
 
-	hasUnreadWrites bool // the timeout has ended a reading, and no full one has followed
+	hasUnreadWrites    bool // the timeout has ended a reading, and no full one has followed
+	isStartUnconfirmed bool // the wait for its first line after a restart has timed out
 
 	returnedAt moment       // when it was last started or resumed
 	hasFound   map[int]bool // the writes that were read back from it
@@ -79,6 +80,7 @@ func (n *node) isApart() bool { return n.isPaused.Load() || n.isCutOff.Load() }
 func (r *run) recordFault(record journal.Record) {
 	r.journal.Add(record)
 	r.clients.noteFault()
+	r.clients.outage.noteFault()
 	r.clients.pace.noteFault(r.Lag)
 }
 
@@ -98,7 +100,7 @@ func (r *run) start(nodes ...*node) error {
 		interval = probeInterval
 	}
 
-	_, err := r.poll(r.Timeout, interval, func() (bool, error) {
+	haveStarted, err := r.poll(r.Timeout, interval, func() (bool, error) {
 		isQuiet := !slices.ContainsFunc(r.nodes, func(n *node) bool { return n.log.size().lines > 0 })
 		isStarting := slices.ContainsFunc(nodes, func(n *node) bool { return n.log.size().lines == n.returnedAt.lines })
 		if !isStarting || isQuiet && r.clients.countAcknowledged() > 0 {
@@ -112,6 +114,10 @@ func (r *run) start(nodes ...*node) error {
 		err := r.observe()
 		return r.seen.hasAllVoters && r.seen.leader != nil, err
 	})
+
+	for _, n := range nodes {
+		n.isStartUnconfirmed = !haveStarted && n.isRestarted
+	}
 	return err
 }
 

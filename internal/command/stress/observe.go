@@ -29,6 +29,8 @@ type observation struct {
 	leader       *node // nil if unknown
 	showsLeaders bool  // this or an earlier observation has had one
 
+	group *model.Group // nil unless the logs are of one group, and their meaning is not guessed
+
 	hasAllVoters bool // they are enough for a cluster, and each has written the log of a process
 
 	// These count only if showsMembers is set, which needs the exactly read logs of one group.
@@ -217,6 +219,7 @@ func isSnapshotReceipt(e *model.Event) bool {
 
 func (r *run) observeMembers(g *model.Group) {
 	seen := r.seen
+	seen.group = g
 	seen.showsMembers, seen.voters = g.Accounts != nil, len(g.Voters)
 
 	var leaders []*node

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -57,9 +58,10 @@ func (o *Options) listPorts(first int) (ports []int) {
 	return ports
 }
 
-// claimHostPorts sets o.ports to free ones, and returns an error if a port that a command names is in use.
+// claimHostPorts sets o.ports to free ones, and returns an error if a port that a command or one of its files names is in use.
 func (o *Options) claimHostPorts() error {
-	fixed := o.findNamedPorts(nil)
+	fixed := o.findConfiguredPorts()
+	maps.Copy(fixed, o.findNamedPorts(nil))
 	for _, port := range slices.Sorted(maps.Keys(fixed)) {
 		if isInUse(port) {
 			return exit.Usagef("port %d, which %s names, is in use, so the run could reach another cluster "+
@@ -103,6 +105,35 @@ func (o *Options) findNamedPorts(ports []int) map[int]string {
 		for _, port := range findPorts(command.Text) {
 			if !slices.Contains(o.SharedPorts, port) {
 				named[port] = strings.TrimSuffix(command.Name, ":")
+			}
+		}
+	}
+	return named
+}
+
+// configuredPort matches an address on this machine, and a setting such as "raft_port: 7001".
+var configuredPort = regexp.MustCompile(`(?i)(?:(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\]|["'\s=]):|(?:\b|_)port["']?\s*[:=]\s*["']?)(\d{4,5})\b`)
+
+// findConfiguredPorts returns the ports in the scripts and configuration files that the commands name, each with such a file, apart from
+// the shared ones. Comments often have examples, and a larger file is a program or data.
+func (o *Options) findConfiguredPorts() map[int]string {
+	const largest = 64 << 10
+
+	named := map[int]string{}
+	for _, path := range o.listNamedFiles() {
+		if info, err := os.Stat(path); err != nil || info.Size() > largest {
+			continue
+		}
+
+		text, _ := readTextFile(path) // the command itself reports a file that it cannot read
+		for line := range strings.Lines(text) {
+			if start := strings.TrimSpace(line); strings.HasPrefix(start, "#") || strings.HasPrefix(start, "//") {
+				continue
+			}
+			for _, m := range configuredPort.FindAllStringSubmatch(line, -1) {
+				if port, _ := strconv.Atoi(m[1]); port <= HighestPort && !slices.Contains(o.SharedPorts, port) {
+					named[port] = path
+				}
 			}
 		}
 	}

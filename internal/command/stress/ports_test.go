@@ -82,6 +82,24 @@ func TestHostPorts(t *testing.T) {
 	}
 }
 
+func TestPortsInConfigurationFiles(t *testing.T) {
+	taken := takePort(t, "127.0.0.1")
+	for text, isRefused := range map[string]bool{
+		"peers: [localhost:%d]": true, `{"raft_port": %d}`: true, `listen = ":%d"`: true,
+		"# as in localhost:%d": false, "snapshot_count: %d": false, "metrics: db.example.com:%d": false,
+	} {
+		o := withNodes("kv -config node$I.conf")
+		o.Procfile.Dir = t.TempDir()
+		if err := os.WriteFile(filepath.Join(o.Procfile.Dir, "node2.conf"), fmt.Appendf(nil, text, taken), 0o666); err != nil {
+			t.Fatal(err)
+		}
+
+		if err := o.claimHostPorts(); strings.Contains(fmt.Sprint(err), "node2.conf names, is in use") != isRefused {
+			t.Errorf("%s: got %v", text, err)
+		}
+	}
+}
+
 func TestFirstPort(t *testing.T) {
 	for _, c := range []struct{ command, exported, file, want string }{
 		{"kv $PORT", "", "", "5000 <nil>"},

@@ -2,7 +2,6 @@ package stress
 
 import (
 	"bufio"
-	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -31,7 +30,7 @@ func ReadProcfile(path string) (*Procfile, error) {
 	}
 
 	p := &Procfile{Dir: filepath.Dir(path)}
-	lines, number := bufio.NewScanner(bytes.NewReader(text)), 1
+	lines, number := bufio.NewScanner(strings.NewReader(text)), 1
 	for ; lines.Scan(); number++ {
 		line := strings.TrimSpace(lines.Text())
 		if line == "" || line[0] == '#' {
@@ -52,18 +51,21 @@ func ReadProcfile(path string) (*Procfile, error) {
 	return p, nil
 }
 
-// readTextFile returns the text of a file in UTF-8.
-func readTextFile(path string) ([]byte, error) {
+// lineEnds has those of Windows and of the classic Mac OS.
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+// readTextFile returns the text of a file in UTF-8, with a line feed at the end of each line.
+func readTextFile(path string) (string, error) {
 	data, err := os.ReadFile(path)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 
 	text, err := intake.DecodeText(data)
 	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
+		return "", fmt.Errorf("read %s: %w", path, err)
 	}
-	return text, nil
+	return lineEnds.Replace(string(text)), nil
 }
 
 func (p *Procfile) envFile() string { return filepath.Join(p.Dir, ".env") }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
@@ -40,9 +41,17 @@ func (r *run) expectReads(since time.Time, cover coverage) error {
 			return err
 		}
 		if !hasReader {
-			return r.describeUnreadable(r.clients.acknowledgedSince(since)[0])
+			recent := r.clients.acknowledgedSince(since)
+			if _, err := r.dropRefusals(recent); err != nil {
+				return err
+			}
+			return r.describeUnreadable(recent[0])
 		}
 
+		// The writers rest during a reading, which would hide that their writes have stopped.
+		if err := r.expectEndOfOutage(); err != nil {
+			return err
+		}
 		if isComplete, err := r.readFrom(markers, cover); isComplete || err != nil {
 			return err
 		}
@@ -65,6 +74,12 @@ func (r *run) describeUnreadable(w write) *failure {
 		f.Output = last.output
 	}
 
+	// No write has been found, so there is no reply to compare this one with.
+	if w.reply != "" && len(r.readBack) == 0 && !r.declaresSuccess() {
+		f.Summary += " If the reply to " + r.flagOf(journal.Wrote) + " is a refusal, say with --ok TEXT what a success has."
+		f.Output = strings.TrimSpace(w.output + "\n" + f.Output)
+	}
+
 	hasOtherOutput := !last.ok && last.code == 0
 	if r.HasKeys && hasOtherOutput && len(r.readBack) == 0 {
 		f.Summary += " No output of " + r.flagOf(journal.ReadFrom) + " has had its value: if that is encoded, as in base64, " +
@@ -77,10 +92,7 @@ func (r *run) describeUnreadable(w write) *failure {
 func (r *run) findMarkers(since time.Time) (map[*node]write, error) {
 	markers := map[*node]write{}
 	err := r.expectOfAll("finds no recent write, while other nodes do", func(deadline time.Time) ([]*node, bool, error) {
-		// A newer marker covers more writes, and an older one suits a follower that lags.
-		recent := r.clients.acknowledgedSince(since)
-		candidates := []write{recent[max(len(recent)-2, 0)], recent[len(recent)/2], recent[0]}
-		candidates = slices.CompactFunc(candidates, func(a, b write) bool { return a.n == b.n })
+		candidates := chooseMarkers(r.clients.acknowledgedSince(since))
 
 		var behind []*node
 		for i, found := range mapInParallel(r.nodes, func(n *node) *write { return r.findFirst(n, candidates, deadline) }) {
@@ -103,6 +115,22 @@ func (r *run) findMarkers(since time.Time) (map[*node]write, error) {
 		}
 	}
 	return markers, err
+}
+
+// chooseMarkers returns those of some recent writes that a node is asked for, in that order.
+func chooseMarkers(recent []write) []write {
+	// A newer marker covers more writes, and an older one suits a follower that lags.
+	chosen := []write{recent[max(len(recent)-2, 0)], recent[len(recent)/2], recent[0]}
+	chosen = slices.CompactFunc(chosen, func(a, b write) bool { return a.n == b.n })
+
+	// Those may all have been refused.
+	const mostMarkers = 6
+	for _, w := range slices.Backward(recent) {
+		if len(chosen) < mostMarkers && !slices.ContainsFunc(chosen, func(other write) bool { return other.reply == w.reply }) {
+			chosen = append(chosen, w)
+		}
+	}
+	return chosen
 }
 
 // findFirst returns the first of some writes that a node finds, or nil.

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/internal/input/journal/linear"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -31,6 +32,7 @@ type registers struct {
 	historyMu sync.Mutex
 	history   [registerCount][]operation
 	puts      map[int]place // by their value
+	replies   map[int]write // to the puts that have succeeded, by their value
 	lastGet   string        // the output of the newest that showed no value
 	isStopped bool
 }
@@ -141,6 +143,9 @@ func (g *registers) put(n *node, key int) bool {
 	g.historyMu.Lock()
 	defer g.historyMu.Unlock()
 	g.history[key][i].Ended, g.history[key][i].IsOpen = time.Since(g.origin), !r.ok
+	if r.ok {
+		g.replies[x.n] = write{n: x.n, node: n, text: r.text, reply: r.reply}
+	}
 	g.record(journal.Put, n, x, began, r)
 	return r.ok
 }
@@ -182,7 +187,7 @@ func (g *registers) addGet(n *node, key, value int, began, ended time.Time) {
 }
 
 // isBlank reports whether a get has exited without any value, as that of a missing key does.
-func (r result) isBlank() bool { return !r.ok && r.code != noExit && len(r.values) == 0 }
+func (r result) isBlank() bool { return !r.ok && r.isWhole() && len(r.values) == 0 }
 
 // examineBlank runs a trial of a key that a node has not found, with the other keys as its controls. Only if that proves the misses,
 // the history gets a read of no value.
@@ -287,6 +292,20 @@ func (g *registers) listSince(t time.Time) (recent []operation) {
 // findAdded returns the index of the first operation that was added after a time.
 func findAdded(history []operation, since time.Duration) int {
 	return sort.Search(len(history), func(i int) bool { return history[i].added > since })
+}
+
+// listUnread returns the puts of a witness that have succeeded, and whose values none of its gets has returned.
+func (g *registers) listUnread(witness *model.StressWitness) (puts []write) {
+	g.historyMu.Lock()
+	defer g.historyMu.Unlock()
+
+	for _, o := range witness.Operations {
+		wasRead := slices.ContainsFunc(witness.Operations, func(get model.StressOperation) bool { return !get.IsPut && get.Value == o.Value })
+		if put, hasSucceeded := g.replies[o.Value]; o.IsWitness && hasSucceeded && !wasRead {
+			puts = append(puts, put)
+		}
+	}
+	return puts
 }
 
 // countPuts counts those that began after t, and were acknowledged.

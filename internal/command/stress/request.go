@@ -22,6 +22,9 @@ const (
 	curlNoResponse   = 56
 )
 
+// curlPartialReply is the exit code of curl for a body that has broken off.
+const curlPartialReply = 18
+
 // mostRedirects ends a loop among nodes that take each other for the leader.
 const mostRedirects = 10
 
@@ -48,7 +51,9 @@ func (c *clients) callHTTP(q request, isWrite bool, limit time.Duration) respons
 		case err != nil && ctx.Err() != nil:
 			return response{code: noExit, status: "no response within " + phrase.Duration(limit)}
 		case err != nil:
-			return describeBrokenRequest(err)
+			broken := describeBrokenRequest(err)
+			broken.isCut = reply != nil
+			return broken
 		}
 
 		next, err := reply.Location()
@@ -75,8 +80,8 @@ func followsRedirect(status int, isWrite bool) bool {
 	return false
 }
 
-// send makes one exchange. The body of the reply is closed.
-func (c *clients) send(ctx context.Context, q request, isWrite bool) (reply *http.Response, body []byte, err error) {
+// send makes one exchange. The body of the reply is closed. If that breaks off, it returns the reply and an error.
+func (c *clients) send(ctx context.Context, q request, isWrite bool) (reply *http.Response, body *output, err error) {
 	message, err := http.NewRequestWithContext(ctx, q.method, q.url, strings.NewReader(q.body))
 	if err != nil {
 		return nil, nil, err
@@ -100,11 +105,14 @@ func (c *clients) send(ctx context.Context, q request, isWrite bool) (reply *htt
 	}
 	defer reply.Body.Close()
 
-	body, err = io.ReadAll(io.LimitReader(reply.Body, mostSearched))
+	// A larger buffer would be allocated for each of thousands of short replies.
+	const bufferBytes = 4 << 10
+	body = c.newOutput()
+	_, err = io.CopyBuffer(body, reply.Body, make([]byte, bufferBytes))
 	return reply, body, err
 }
 
-func describeReply(status int, body []byte) response {
+func describeReply(status int, body *output) response {
 	r := response{code: status, status: fmt.Sprint("HTTP ", status), output: body, isOfServer: true}
 	if status >= http.StatusOK && status < http.StatusMultipleChoices {
 		r.code = 0
@@ -119,7 +127,7 @@ func describeBrokenRequest(err error) response {
 	}
 
 	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" {
-		return response{code: curlNoConnection, status: "no connection", output: []byte(err.Error())}
+		return response{code: curlNoConnection, status: "no connection", output: outputOf([]byte(err.Error()))}
 	}
-	return response{code: curlNoResponse, status: "no response", output: []byte(err.Error())}
+	return response{code: curlNoResponse, status: "no response", output: outputOf([]byte(err.Error()))}
 }

@@ -37,11 +37,12 @@ type Options struct {
 	UsesHostNetwork bool  // the run gets no network namespace of its own
 	SharedPorts     []int // are no node's, so they may be in use on the host
 
-	Write, Read  string // shell commands or requests; only Write is required
-	Setup, Build string // shell commands
-	HasKeys      bool   // Write and Read are those of --put and --get
-	IsLasting    bool   // both are the command of --client; needs HasKeys
-	Rate         int    // the most writes a second; 0 for DefaultRate
+	Write, Read  string  // shell commands or requests; only Write is required
+	Setup, Build string  // shell commands
+	HasKeys      bool    // Write and Read are those of --put and --get
+	IsLasting    bool    // both are the command of --client; needs HasKeys
+	OKText       *string // without which the output of Write is no success; nil unless --ok is given
+	Rate         int     // the most writes a second; 0 for DefaultRate
 
 	Steps   []Step
 	Skipped []string      // the names that --skip has removed from them
@@ -102,6 +103,11 @@ type run struct {
 	mountsData  bool          // nodes that start now get their $DATA on a mount
 	noPowerLoss string        // as noPartitions
 
+	hasPartialCut   bool // links are impaired in a way that may stall a correct cluster
+	isAwaitingWrite bool // and that wait has its own timeout
+
+	haveAllResponded map[journal.Kind]bool // to a read or a write, after some step
+
 	nodes             []*node // the processes that are members, or may be
 	areMembersSettled bool
 	isStarting        bool // processes were started, and the first step has not passed
@@ -112,11 +118,11 @@ type run struct {
 	readWholeAt   time.Time
 	checkedAt     [2]time.Duration // the last two checks of the registers' history, in its time
 
-	readBack   map[int]bool // by $N
-	passes     int          // over the writes, to read them back
-	usualCodes []int        // with which a write through each node ended after the last step
-	begun      []Step       // that have passed or failed
-	untested   []string     // what the steps had to leave out
+	readBack      map[int]bool // by $N
+	passes        int          // over the writes, to read them back
+	usualServices []service    // of each node, after the last step
+	begun         []Step       // that have passed or failed
+	untested      []string     // what the steps had to leave out
 
 	// These are how long writes have failed after the leader was stopped, and after the start or the stop of any other node.
 	shortestFailover, longestOutage time.Duration
@@ -132,6 +138,14 @@ func (f *failure) Error() string { return f.Summary }
 
 func fail(outcome model.StressOutcome, format string, args ...any) *failure {
 	return &failure{journal.Record{Outcome: outcome, Summary: fmt.Sprintf(format, args...)}}
+}
+
+// asFailure returns err if that is a failure with an outcome, and otherwise nil.
+func asFailure(err error, outcome model.StressOutcome) *failure {
+	if f, hasFailed := errors.AsType[*failure](err); hasFailed && f.Outcome == outcome {
+		return f
+	}
+	return nil
 }
 
 // Run runs the steps up to the first that fails, which is no error: the journal has the outcome. It leaves no process behind.
@@ -184,7 +198,8 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	defer cancel(nil)
 
 	began := time.Now()
-	r := &run{Options: o, ctx: ctx, seen: &observation{}, readBack: map[int]bool{}, misfit: misfit}
+	r := &run{Options: o, ctx: ctx, seen: &observation{}, readBack: map[int]bool{}, haveAllResponded: map[journal.Kind]bool{},
+		misfit: misfit}
 	for i := range o.Procfile.Names {
 		n, err := r.newNode(i, data)
 		if err != nil {
@@ -202,7 +217,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 		return summary{}, explainStorage(err)
 	}
 	r.clients.nodes, r.clients.journal = r.processes, r.journal
-	r.registers = &registers{clients: r.clients, origin: began, puts: map[int]place{}}
+	r.registers = &registers{clients: r.clients, origin: began, puts: map[int]place{}, replies: map[int]write{}}
 	r.clients.startWriters()
 	if o.IsLinearizable {
 		r.registers.startClients()
@@ -211,6 +226,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	// An interrupt kills the clients, and so voids a failure that is found after it, but no earlier one.
 	err = r.runSteps()
 	err = r.adviseOnIsolation(cmp.Or(context.Cause(ctx), err))
+	err = r.blameFullDisk(err, data)
 	r.recordFailure(err)
 
 	// A process that has escaped was never stopped, which voids the result.
@@ -358,6 +374,9 @@ func (r *run) runStep(s Step) error {
 			return err
 		}
 		if err := r.expectRecovery(sample); err != nil {
+			return err
+		}
+		if err := r.expectVotes(); err != nil {
 			return err
 		}
 	}

@@ -27,7 +27,7 @@ func (r *run) takeStacks(cause error) {
 	// A node that the step has paused or cut off would show only that.
 	for _, n := range filter(r.nodes, func(n *node) bool { return n.isRunning() && !n.isCutOff.Load() }) {
 		dump := r.dumpStacks(n)
-		if blocked.IsDump(dump) && os.WriteFile(journal.StacksOf(r.Dir, n.name), dump, 0o666) == nil {
+		if blocked.IsDump(dump) && os.WriteFile(journal.StacksOf(r.Dir, n.name), dump, 0o600) == nil { // it is not masked
 			r.journal.Add(journal.Record{Kind: journal.Dumped, Nodes: []string{n.name}, Summary: blocked.Describe(dump)})
 		}
 	}

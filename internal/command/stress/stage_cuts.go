@@ -86,6 +86,7 @@ func (r *run) cut(kind model.StressFaultKind, nodes, peers []*node) error {
 	if err := r.network.Impair(links, state); err != nil {
 		return err
 	}
+	r.hasPartialCut = kind != model.StressIsolated
 	r.recordFault(journal.Record{Kind: journal.Cut, Links: kind, Nodes: namesOf(nodes), Peers: namesOf(peers)})
 	return nil
 }
@@ -99,6 +100,7 @@ func (r *run) heal(since time.Time) error {
 		return err
 	}
 
+	r.hasPartialCut = false
 	r.recordFault(journal.Record{Kind: journal.Healed})
 	for _, n := range r.nodes {
 		n.isCutOff.Store(false)

@@ -3,7 +3,6 @@ package stress
 import (
 	"cmp"
 	"slices"
-	"time"
 )
 
 // stageEachLeader reads all writes under as many leaders as it can bring about. Where reads go to the leader, nothing else shows
@@ -22,12 +21,8 @@ func (r *run) stageEachLeader(roles) error {
 
 	isUnread := func(n *node) bool { return !n.hasLed }
 	for turn := 0; isComplete && turn < pauses && slices.ContainsFunc(voters, isUnread); turn++ {
-		hasMovedOn, err := r.depose(cmp.Or(r.seen.leader, voters[turn%len(voters)]))
-		if err != nil {
+		if err := r.depose(cmp.Or(r.seen.leader, voters[turn%len(voters)])); err != nil {
 			return err
-		}
-		if !hasMovedOn {
-			break
 		}
 		if err := r.expectRecovery(r.coverLeader); err != nil {
 			return err
@@ -58,24 +53,14 @@ func (r *run) coverLeader(n *node) int {
 	return sample(n)
 }
 
-// depose pauses a node, and reports whether writes succeed without it. If they do not, this step does not fail: leader-pause tests
-// that, and the user may have left it out.
-func (r *run) depose(n *node) (bool, error) {
+// depose pauses a node until a write succeeds without it.
+func (r *run) depose(n *node) error {
 	r.clients.pace.restoreLoad()
 	if err := r.pause(n); err != nil {
-		return false, err
+		return err
 	}
-
-	since := time.Now()
-	done := r.announce(r.Timeout, "waiting for a leader other than %s", n.name)
-	ok, err := r.await(r.Timeout, func() bool { return len(r.clients.acknowledgedSince(since)) > 0 })
-	done()
-	if err != nil {
-		return false, err
+	if err := r.expectWrites(1); err != nil {
+		return err
 	}
-
-	if !ok {
-		r.untested = append(r.untested, "further leaders (no write succeeded while "+n.name+" was paused)")
-	}
-	return ok, r.resumeNow(n) // the election is over, or will not come
+	return r.resumeNow(n) // the election is over
 }

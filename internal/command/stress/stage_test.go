@@ -40,7 +40,7 @@ func TestWhatStepsProve(t *testing.T) {
 		"the next leader lacks a write": {write: forwarded + firstWrite, read: isFirst + " && [ -e deposed ] && exit 1; " + mockRead,
 			steps: "each-leader", timeout: ample, outcome: model.StressLost, says: `acknowledged=\[start\]`},
 		"no other node leads": {write: isFirstPaused + " && exit 1; : >k$N", read: mockRead, steps: "each-leader", timeout: short,
-			outcome: passed, says: "no write succeeded while a was paused"},
+			outcome: model.StressNoWrites, says: "Calls to a block"},
 
 		"it catches up only with a write": {node: "rm -f level$I; " + mockNode, write: ": >k$N >level1 >level2 >level3",
 			read: "[ -e level$I ] && " + mockRead, steps: "idle", timeout: short, outcome: model.StressBehind, says: "while no client writes"},

@@ -37,7 +37,8 @@ var (
 	plainStart = Step{Name: journal.PlainStart, isFirst: true, stage: (*run).startAll}
 
 	// EachLeader ends each run that has a command for reads.
-	EachLeader = Step{Name: "each-leader", Does: "pauses leaders in turn, and reads all writes under each", stage: (*run).stageEachLeader}
+	EachLeader = Step{Name: journal.EachLeaderStep, Does: "pauses leaders in turn, and reads all writes under each",
+		stage: (*run).stageEachLeader}
 
 	// Random stands for any step that neither starts nor ends a run, until [DrawSteps] replaces it.
 	Random = Step{Name: "random", Does: "draws a step by --seed; random:20 draws twenty"}

@@ -41,7 +41,7 @@ func (t *trial) window() []*suspect { return t.suspects[:min(len(t.suspects), mo
 func (t *trial) isMiss(r result) bool {
 	end := r.ending()
 	alike := len(filter(t.unused, func(e ending) bool { return e == end }))
-	return !r.ok && r.code != noExit && journal.IsUsualEnding(alike, len(t.unused))
+	return !r.ok && r.isWhole() && journal.IsUsualEnding(alike, len(t.unused))
 }
 
 // isProven reports whether a suspect's misses cannot be chance. Reads that end in another way say nothing about their key.

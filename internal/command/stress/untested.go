@@ -7,6 +7,13 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
+// noteUntested adds to what the steps had to leave out.
+func (r *run) noteUntested(what string) {
+	if !slices.Contains(r.untested, what) {
+		r.untested = append(r.untested, what)
+	}
+}
+
 // listUntested returns what a run that has passed did not exercise.
 func (r *run) listUntested() []string {
 	hasCut := slices.ContainsFunc(r.begun, func(s Step) bool { return s.cutsLinks })

@@ -21,12 +21,16 @@ const (
 
 func (o *Options) grace() time.Duration { return journal.Grace(o.Timeout) }
 
-// poll reports whether a condition comes to hold within limit. It returns an error if the run is interrupted or a node exits.
+// poll reports whether a condition comes to hold within limit. It returns an error if the run is interrupted, a node exits, or
+// writes have stopped.
 func (r *run) poll(limit, interval time.Duration, holds func() (bool, error)) (bool, error) {
 	for deadline := time.Now().Add(limit); ; sleep(r.ctx, interval) {
 		r.markLogs()
 		ok, err := holds()
 		if err := cmp.Or(context.Cause(r.ctx), r.checkProcesses(), err); err != nil {
+			return false, err
+		}
+		if err := r.checkOutage(); err != nil {
 			return false, err
 		}
 		if ok || time.Now().After(deadline) {

@@ -29,6 +29,9 @@ const (
 	// Values grow by up to mostPadding bytes, in no order. That reveals a buffer that is reused, or a length that is kept.
 	mostPadding   = 97
 	paddingFactor = 37
+
+	// longestValue is more than the padding, the tag and any number.
+	longestValue = 2 * mostPadding
 )
 
 func newWorkload(now time.Time) workload {

@@ -153,6 +153,10 @@ func (w *writer) takeTurn() (rest time.Duration) {
 	w.slow = slices.DeleteFunc(w.slow, func(c <-chan result) bool { return len(c) > 0 })
 	isOverdrawn := w.slot > 0 && len(w.slow) >= mostSlow
 
+	if w.slot == 0 {
+		w.outage.noteWriters(w.writers.Load() > 0)
+	}
+
 	switch {
 	case isOverdrawn, w.slot >= min(int(w.writers.Load()), w.pace.countAllowed()):
 		return writeInterval
