@@ -26,7 +26,7 @@ func TestStressTraced(t *testing.T) {
 			check(t, os.WriteFile(procfile, fmt.Appendf(nil, "n1: %s\nn2: %[1]s\nn3: %[1]s\n", node), 0o666))
 
 			var output strings.Builder
-			cmd := command(t, raftrs, raftdiag, "stress", procfile, "--trace", "--steps", "steady", "--timeout", "10s",
+			cmd := command(t, raftrs, raftdiag, "stress", procfile, "--trace", "--no-data", "--steps", "steady", "--timeout", "10s",
 				"--build", `cd "$SOURCE" && cargo build --locked --bins`, "--write", client)
 			source, err := filepath.Abs(cmd.Dir)
 			check(t, err)
