@@ -3,12 +3,14 @@
 //
 // The command starts in a mount namespace of its own, as a second process of this binary. That mounts a FUSE file system over the
 // folder, hands its descriptor to this process, and becomes the command (mount_linux.go). This process still sees the folder itself,
-// serves it to the command (serve_linux.go), and keeps what each write replaces (file_linux.go).
+// serves it to the command (serve_linux.go), and keeps what each write replaces (file_linux.go). A seccomp filter shows it the calls
+// of sync and syncfs (sync_linux.go).
 //
 // No other process has the mount or its descriptor. So the mount ends with the command, and if this process dies first, the kernel
 // fails the command's calls in place of blocking them.
 //
-// It is kinder than a real disk: it keeps creations, renames and deletions, tears no write, and undoes nothing from before the mount.
+// It is kinder than a real disk: it keeps creations, renames, deletions and sizes, tears no write, and undoes nothing from before the
+// mount. As on a real disk, sync_file_range and O_DIRECT make nothing durable.
 package disk
 
 import (
@@ -24,5 +26,6 @@ type Starter func(*exec.Cmd) (wait func(), err error)
 type Loss struct {
 	Files      []model.StressFile // that lost writes, the most first
 	HasWritten bool               // to any file
-	HasSynced  bool               // any file or folder; FUSE does not pass on sync and syncfs
+	HasSynced  bool               // any file or folder, or all of them
+	SeesSyncs  bool               // each call of sync and syncfs has had its effect
 }

@@ -24,14 +24,69 @@ func TestMain(m *testing.M) {
 		os.Exit(code)
 	}
 
-	switch os.Getenv(roleVariable) {
-	case "writer":
-		writeFiles(os.Args[1])
-	case "runner":
-		runForever(os.Args[1])
-	default:
+	role := os.Getenv(roleVariable)
+	if role == "" {
 		os.Exit(m.Run())
 	}
+
+	dir := os.Args[1]
+	check(os.Chdir(dir))
+	switch role {
+	case "runner":
+		runForever(dir)
+	case "sync runner":
+		runSyncForever(dir)
+	case "sync forever":
+		syncForever()
+	case "syncer":
+		unix.Sync()
+		os.Exit(0)
+	case "writer":
+		writeFiles()
+	case "model":
+		changeFiles()
+	case "sparse":
+		changeSparseFiles()
+	case "around":
+		writeAround(syncCases[os.Args[2]].call)
+	}
+
+	fmt.Println("written")
+	time.Sleep(time.Hour)
+}
+
+// asRole returns a command that runs this program in a role and a folder, which is the first of args.
+func asRole(role string, args ...string) *exec.Cmd {
+	cmd := exec.Command(must(os.Executable()), args...)
+	cmd.Env, cmd.Stderr = append(os.Environ(), roleVariable+"="+role), os.Stderr
+	return cmd
+}
+
+// startRole returns once a role has made its changes on a mount. cut cuts its power.
+func startRole(t *testing.T, dir, role string, args ...string) (cut func() Loss) {
+	m, err := findMounter()
+	if err != nil {
+		t.Skip(err)
+	}
+
+	cmd := asRole(role, append([]string{dir}, args...)...)
+	output := must(cmd.StdoutPipe())
+	d := must(m.Start(cmd, dir, (*exec.Cmd).Start))
+	t.Cleanup(func() { _ = cmd.Process.Kill() })
+	if line, _ := bufio.NewReader(output).ReadString('\n'); line != "written\n" {
+		t.Fatalf("got %q", line)
+	}
+
+	return func() Loss {
+		check(cmd.Process.Kill())
+		d.Cut()
+		_ = cmd.Wait() // it reports the signal
+		return must(d.Undo())
+	}
+}
+
+func cutPower(t *testing.T, dir, role string, args ...string) Loss {
+	return startRole(t, dir, role, args...)()
 }
 
 func must[T any](value T, err error) T {
@@ -45,9 +100,8 @@ func check(err error) {
 	}
 }
 
-// writeFiles changes files that have the content old, and waits to be killed.
-func writeFiles(dir string) {
-	check(os.Chdir(dir))
+// writeFiles changes files that have the content old.
+func writeFiles() {
 	write := func(name string, flags int) *os.File {
 		f := must(os.OpenFile(name, os.O_RDWR|os.O_CREATE|flags, 0o600))
 		must(f.WriteString("new"))
@@ -79,9 +133,6 @@ func writeFiles(dir string) {
 	check(os.Rename("temporary", "renamed"))
 	write("deleted", 0)
 	check(os.Remove("deleted"))
-
-	fmt.Println("written")
-	time.Sleep(time.Hour)
 }
 
 func findMounter() (*Mounter, error) {
@@ -89,11 +140,6 @@ func findMounter() (*Mounter, error) {
 }
 
 func TestUndo(t *testing.T) {
-	m, err := findMounter()
-	if err != nil {
-		t.Skip(err)
-	}
-
 	dir := t.TempDir()
 	want := map[string]string{"overwritten": "old", "appended": "old", "truncated": "old", "dsync": "new", "fdatasync": "new",
 		"mapped": "old", "msync": "new", "shortened": "old", "fsync": "oldnew"}
@@ -102,20 +148,12 @@ func TestUndo(t *testing.T) {
 	}
 	want["created"], want["renamed"], want["copied"] = "", "", ""
 
-	cmd := exec.Command(must(os.Executable()), dir)
-	cmd.Env, cmd.Stderr = append(os.Environ(), roleVariable+"=writer"), os.Stderr
-	output := must(cmd.StdoutPipe())
-	d := must(m.Start(cmd, dir, (*exec.Cmd).Start))
-	line, _ := bufio.NewReader(output).ReadString('\n')
-	_ = cmd.Process.Kill()
-	_ = cmd.Wait()
-
-	loss, got := must(d.Undo()), map[string]string{}
+	loss, got := cutPower(t, dir, "writer"), map[string]string{}
 	for _, entry := range must(os.ReadDir(dir)) {
 		got[entry.Name()] = string(must(os.ReadFile(filepath.Join(dir, entry.Name()))))
 	}
-	if line != "written\n" || !maps.Equal(got, want) {
-		t.Errorf("after %q, got\n%v, want\n%v", line, got, want)
+	if !maps.Equal(got, want) {
+		t.Errorf("got\n%v, want\n%v", got, want)
 	}
 
 	said := fmt.Sprint(loss)
@@ -131,7 +169,7 @@ func TestUndoWithoutRoot(t *testing.T) {
 	}
 
 	const user = 1000
-	cmd := exec.Command(must(os.Executable()), "-test.v", "-test.run=^TestUndo$")
+	cmd := exec.Command(must(os.Executable()), "-test.v", "-test.run=^Test(Undo|Syncs)$")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWUSER,
 		UidMappings: []syscall.SysProcIDMap{{ContainerID: user, Size: 1}},
 		GidMappings: []syscall.SysProcIDMap{{ContainerID: user, HostID: os.Getegid(), Size: 1}}}
@@ -140,7 +178,7 @@ func TestUndoWithoutRoot(t *testing.T) {
 	if cmd.Process == nil || strings.Contains(string(output), " cannot be ") {
 		t.Skipf("%v: %s", err, output)
 	}
-	if !strings.Contains(string(output), "--- PASS") {
+	if err != nil || !strings.Contains(string(output), "--- PASS") {
 		t.Errorf("%v: %s", err, output)
 	}
 }
@@ -159,8 +197,7 @@ func TestKilledRunnerLeavesNothing(t *testing.T) {
 	}
 
 	dir := t.TempDir()
-	runner := exec.Command(must(os.Executable()), dir)
-	runner.Env, runner.Stderr = append(os.Environ(), roleVariable+"=runner"), os.Stderr
+	runner := asRole("runner", dir)
 	output := must(runner.StdoutPipe())
 	check(runner.Start())
 	defer runner.Wait()
@@ -187,12 +224,13 @@ func TestMemoryIsBounded(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "file")
 	check(os.WriteFile(path, []byte(strings.Repeat("x", 3*pageBytes)), 0o600))
 
-	d, f := &Disk{room: 2 * pageBytes}, &file{File: must(os.Open(path)), pages: map[int64][]byte{}}
+	room := 2 * pageBytes
+	f := &file{File: must(os.Open(path)), room: &room, pages: map[int64][]byte{}}
 	defer f.Close()
-	if !d.keepPages(f, 1, pageBytes+1) || d.keepPages(f, 0, 3*pageBytes) {
+	if !f.keepPages(1, pageBytes+1) || f.keepPages(0, 3*pageBytes) {
 		t.Errorf("got %d pages, with room for 2", len(f.pages))
 	}
-	if d.forget(f); d.room != 2*pageBytes {
-		t.Errorf("a sync has left %d bytes", d.room)
+	if f.forget(); room != 2*pageBytes {
+		t.Errorf("a sync has left %d bytes", room)
 	}
 }

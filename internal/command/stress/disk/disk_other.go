@@ -22,6 +22,9 @@ func (*Mounter) Start(*exec.Cmd, string, func(*exec.Cmd) error) (*Disk, error) {
 	return nil, errNoMounts
 }
 
+// WhyNoSyncs says that there are no mounts.
+func (*Mounter) WhyNoSyncs() string { return errNoMounts.Error() }
+
 // A Disk cannot be mounted on this platform.
 type Disk struct{}
 

@@ -2,107 +2,99 @@ package disk
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
-	"fmt"
 	"io"
 	"os"
-	"path/filepath"
-	"slices"
-	"sync"
 	"syscall"
-	"time"
 
-	"github.com/hanwen/go-fuse/v2/fs"
-
-	"github.com/raftdiag/raftdiag/model"
+	"golang.org/x/sys/unix"
 )
 
 const (
 	pageBytes = 4096
 
-	// mostKept bounds the memory for the replaced data of one folder. A file that exceeds it is taken as written back, as the kernel
-	// may do at any time.
-	mostKept = 128 << 20
-
 	// zeroPageBytes is what a page of zeros costs. Many logs are allocated in advance.
 	zeroPageBytes = 64
 )
 
-// A Disk is a mounted folder, with what it takes to undo its unsynced writes.
-type Disk struct {
-	dir     string
-	timeout time.Duration
-	ended   chan struct{} // closed once the mount has ended
-
-	mu    sync.Mutex
-	files map[uint64]*file // by inode; being open, a file keeps its number
-	room  int              // what is left of mostKept
-	isCut bool
-
-	hasWritten, hasSynced bool
-}
-
-// A file is one that was written or synced.
-type file struct {
-	*os.File
-	wasSynced bool
-
-	// These describe the changes since its last sync.
-	writes int
-	size   int64            // before the first of them
-	pages  map[int64][]byte // what they have replaced, by offset; nil for zeros
-	kept   int              // the memory for those
-}
-
-// find needs d.mu. It returns nil for a folder, or a file that cannot be opened. That then loses nothing.
-func (d *Disk) find(n *node, handle fs.FileHandle) *file {
-	id := n.StableAttr()
-	if f := d.files[id.Ino]; f != nil || id.Mode&syscall.S_IFMT != syscall.S_IFREG {
-		return f
-	}
-
-	open, err := os.OpenFile(n.findPath(handle), os.O_RDWR, 0)
-	if err != nil {
-		return nil
-	}
-	d.files[id.Ino] = &file{File: open, pages: map[int64][]byte{}}
-	return d.files[id.Ino]
-}
-
-// remember keeps what a range of a file had at its last sync. It needs d.mu.
-func (d *Disk) remember(n *node, handle fs.FileHandle, offset, length int64) {
-	d.hasWritten = true
-	f := d.find(n, handle)
-	if f == nil {
-		return
-	}
-
-	for {
-		if f.writes == 0 {
-			info, err := f.Stat()
-			if err != nil {
-				return
-			}
-			f.size = info.Size()
-		}
-		if d.keepPages(f, offset, min(offset+length, f.size)) {
-			f.writes++
-			return
-		}
-
-		// Without the earlier changes, there may be room for this one. Otherwise it counts as written back too.
-		hadChanges := f.writes > 0
-		if d.forget(f); !hadChanges {
-			return
-		}
-	}
-}
-
 var zeroPage = make([]byte, pageBytes)
 
+// A file is one that was changed or synced, with what it takes to return to its content at its last sync.
+//
+// A size that ftruncate or fallocate gives it is kept, as its creation is. The exception is a truncation that removes synced data. That
+// is undone, and so are all later sizes, since a file system never keeps those without the truncation.
+type file struct {
+	*os.File
+	room      *int // what is left of the memory for all files of its disk
+	wasSynced bool
+
+	// These describe the changes since its last sync, and count only if there are any.
+	writes      int
+	syncedSize  int64            // of the content to which it returns
+	size        int64            // at least syncedSize; the rest is a hole
+	isTruncated bool             // it has lost synced data in that way
+	pages       map[int64][]byte // what they have replaced, by offset; nil for zeros
+	kept        int              // the memory for those
+}
+
+// prepareWrite precedes a write to a range.
+func (f *file) prepareWrite(from, to int64) {
+	if f.remember(f.keepPages, from, to) {
+		f.writes++
+	}
+}
+
+// prepareZeroing precedes a call that turns a range into zeros or a hole.
+func (f *file) prepareZeroing(from, to int64) {
+	if f.remember(f.keepData, from, to) {
+		f.writes++
+	}
+}
+
+// prepareTruncation precedes a call that sets the size.
+func (f *file) prepareTruncation(size int64) {
+	if old := f.readSize(); size < old && f.remember(f.keepData, size, old) && f.hasSyncedDataFrom(size) {
+		f.isTruncated = true
+		f.writes++
+	}
+}
+
+// keepSize follows a call that may have changed the size from old, and is no write.
+func (f *file) keepSize(old int64) {
+	switch size := f.readSize(); {
+	case f.isTruncated:
+	case size > old:
+		f.size = size
+	case size < old: // unsynced appends below that size are undone as usual, and leave no zeros
+		f.size, f.syncedSize = min(f.size, size), min(f.syncedSize, size)
+	}
+}
+
+func (f *file) readSize() int64 {
+	size, _ := f.Seek(0, io.SeekEnd) // that cannot fail for a regular file
+	return size
+}
+
+// remember calls keep for the synced part of a range. If it returns false, the coming change counts as written back.
+func (f *file) remember(keep func(from, to int64) bool, from, to int64) bool {
+	if f.writes > 0 && keep(from, min(to, f.syncedSize)) {
+		return true
+	}
+
+	// Without the earlier changes, there may be room for this one.
+	f.forget()
+	f.syncedSize = f.readSize()
+	f.size = f.syncedSize
+	if keep(from, min(to, f.syncedSize)) {
+		return true
+	}
+
+	f.forget()
+	return false
+}
+
 // keepPages reports whether it has kept each page of a range.
-func (d *Disk) keepPages(f *file, from, to int64) bool {
+func (f *file) keepPages(from, to int64) bool {
 	for at := from - from%pageBytes; at < to && from < to; at += pageBytes {
 		if _, isKept := f.pages[at]; isKept {
 			continue
@@ -115,44 +107,50 @@ func (d *Disk) keepPages(f *file, from, to int64) bool {
 		if bytes.Equal(page, zeroPage) {
 			page, cost = nil, zeroPageBytes
 		}
-		if cost > d.room {
+		if cost > *f.room {
 			return false
 		}
 
 		f.pages[at] = page
 		f.kept += cost
-		d.room -= cost
+		*f.room -= cost
 	}
 	return true
 }
 
-// forget makes the changes of a file permanent.
-func (d *Disk) forget(f *file) {
-	d.room += f.kept
-	f.writes, f.kept = 0, 0
+// keepData is keepPages for a change that leaves only zeros. It skips holes, which may have gigabytes.
+func (f *file) keepData(from, to int64) bool {
+	for from < to {
+		data, err := f.Seek(from, unix.SEEK_DATA)
+		if err != nil {
+			return errors.Is(err, unix.ENXIO) // the rest is a hole
+		}
+
+		hole, err := f.Seek(data, unix.SEEK_HOLE)
+		if err != nil || !f.keepPages(data, min(hole, to)) {
+			return false
+		}
+		from = hole
+	}
+	return true
+}
+
+// hasSyncedDataFrom reports whether the kept pages have any synced byte at or after an offset that is not zero.
+func (f *file) hasSyncedDataFrom(offset int64) bool {
+	for at, page := range f.pages {
+		from, to := max(offset-at, 0), min(f.syncedSize-at, int64(len(page)))
+		if from < to && !bytes.Equal(page[from:to], zeroPage[from:to]) {
+			return true
+		}
+	}
+	return false
+}
+
+// forget makes the changes permanent.
+func (f *file) forget() {
+	*f.room += f.kept
+	f.writes, f.kept, f.isTruncated = 0, 0, false
 	clear(f.pages)
-}
-
-func (d *Disk) sync(n *node, handle fs.FileHandle) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-
-	d.hasSynced = true
-	if f := d.find(n, handle); f != nil && !d.isCut {
-		f.wasSynced = true
-		d.forget(f)
-	}
-}
-
-func (d *Disk) dropIfDeleted(inode uint64) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-
-	if f := d.files[inode]; f != nil && f.isDeleted() {
-		d.forget(f)
-		f.Close()
-		delete(d.files, inode)
-	}
 }
 
 func (f *file) isDeleted() bool {
@@ -160,66 +158,28 @@ func (f *file) isDeleted() bool {
 	return err == nil && info.Sys().(*syscall.Stat_t).Nlink == 0
 }
 
-// Cut keeps the syncs that are under way from taking effect. Each process must have got SIGKILL, so that none sees them succeed.
-func (d *Disk) Cut() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.isCut = true
-}
-
-// Undo returns each file to its content at its last sync, and closes the disk. The command and its children must have ended.
-func (d *Disk) Undo() (Loss, error) {
-	defer d.Close()
-
-	// The dirty pages of a mapped file arrive as writes while its process exits.
-	select {
-	case <-d.ended:
-	case <-time.After(d.timeout):
-		return Loss{}, fmt.Errorf("a process still uses the mount of %s", d.dir)
-	}
-
-	d.mu.Lock()
-	defer d.mu.Unlock()
-
-	loss := Loss{HasWritten: d.hasWritten, HasSynced: d.hasSynced}
-	for _, f := range d.files {
-		if f.writes == 0 || f.isDeleted() {
-			continue
-		}
-
-		path, err := os.Readlink(pathOfDescriptor(int(f.Fd())))
-		if err == nil {
-			path, err = filepath.Rel(d.dir, path)
-		}
-		if err = cmp.Or(err, f.undo()); err != nil {
-			return Loss{}, fmt.Errorf("undo the writes in %s: %w", d.dir, err)
-		}
-		loss.Files = append(loss.Files, model.StressFile{Path: path, Writes: f.writes, WasSynced: f.wasSynced})
-	}
-
-	slices.SortFunc(loss.Files, func(a, b model.StressFile) int { return cmp.Or(b.Writes-a.Writes, cmp.Compare(a.Path, b.Path)) })
-	return loss, nil
-}
-
 func (f *file) undo() error {
 	for at, page := range f.pages {
-		if page == nil {
-			page = zeroPage
-		}
-		if _, err := f.WriteAt(page, at); err != nil {
+		if err := f.restorePage(at, page); err != nil {
 			return err
 		}
+	}
+
+	if err := f.Truncate(f.syncedSize); err != nil {
+		return err
 	}
 	return f.Truncate(f.size)
 }
 
-// Close keeps all writes. The mount itself ends with the last process of the command.
-func (d *Disk) Close() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-
-	for inode, f := range d.files {
-		f.Close()
-		delete(d.files, inode)
+func (f *file) restorePage(at int64, page []byte) error {
+	if page == nil {
+		err := unix.Fallocate(int(f.Fd()), unix.FALLOC_FL_PUNCH_HOLE|unix.FALLOC_FL_KEEP_SIZE, at, pageBytes)
+		if !errors.Is(err, unix.EOPNOTSUPP) {
+			return os.NewSyscallError("fallocate", err)
+		}
+		page = zeroPage // not every file system has holes
 	}
+
+	_, err := f.WriteAt(page, at)
+	return err
 }

@@ -2,6 +2,7 @@ package disk
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -26,6 +27,7 @@ const toolFlag = "--stress-disk"
 type Mounter struct {
 	attributes syscall.SysProcAttr
 	timeout    time.Duration // of a mount, and of its end
+	noSyncs    string
 }
 
 // FindMounter tries a mount. Its error says in a clause why this machine allows none.
@@ -37,7 +39,7 @@ func FindMounter(start Starter, timeout time.Duration) (*Mounter, error) {
 	defer abort.RemoveAll(dir)
 
 	for _, attributes := range network.ListPrivileges() {
-		m := &Mounter{*attributes, timeout}
+		m := &Mounter{attributes: *attributes, timeout: timeout}
 		m.attributes.Cloneflags |= unix.CLONE_NEWNS
 		if err = m.try(start, dir); err == nil {
 			return m, nil
@@ -84,44 +86,81 @@ func (m *Mounter) Start(cmd *exec.Cmd, dir string, start func(*exec.Cmd) error) 
 		return nil, err
 	}
 
-	device, err := receiveDevice(conn, m.timeout)
+	h, descriptors, err := receiveHandover(conn, m.timeout)
 	if err != nil {
 		return nil, err
 	}
-	return serve(dir, device, m.timeout)
+
+	var calls *listener
+	if h.NoSyncs == "" {
+		calls = &listener{os.NewFile(uintptr(descriptors[1]), "seccomp")}
+	}
+
+	d, err := serve(dir, h.PID, descriptors[0], m.timeout)
+	if calls != nil && err != nil {
+		calls.Close()
+	} else if calls != nil {
+		d.seesSyncs = true
+		go d.serveSyncs(calls)
+	}
+
+	m.noSyncs = h.NoSyncs
+	return d, err
 }
 
-// receiveDevice reads the tool's first message, which is mounted or an error, and then the descriptor of its mount.
-func receiveDevice(conn *net.UnixConn, timeout time.Duration) (int, error) {
+// WhyNoSyncs says in a clause why the last command's calls of sync and syncfs cannot be seen. It is empty if they can.
+func (m *Mounter) WhyNoSyncs() string { return m.noSyncs }
+
+// A handover is the tool's first message. Without an error, the second has the descriptor of the mount, and any of a [listener].
+type handover struct {
+	Error   string
+	PID     int
+	NoSyncs string // why there is no listener
+}
+
+func receiveHandover(conn *net.UnixConn, timeout time.Duration) (h handover, descriptors []int, err error) {
 	if err := conn.SetReadDeadline(time.Now().Add(timeout)); err != nil {
-		return 0, err
+		return h, nil, err
 	}
 
-	const longestError = 1024
-	message := make([]byte, longestError)
+	const longestMessage = 1024
+	message := make([]byte, longestMessage)
 	length, err := conn.Read(message)
-	if err != nil {
-		return 0, fmt.Errorf("the mount did not finish: %w", err)
+	if err == nil {
+		err = json.Unmarshal(message[:length], &h)
 	}
-	if text := string(message[:length]); text != mounted {
-		return 0, errors.New(text)
+	if h.Error != "" {
+		return h, nil, errors.New(h.Error)
 	}
 
-	descriptors, err := network.ReceiveDescriptors(conn)
-	if err != nil {
-		return 0, fmt.Errorf("the mount did not finish: %w", err)
+	if err == nil {
+		descriptors, err = network.ReceiveDescriptors(conn)
 	}
-	return descriptors[0], nil
+	if err != nil {
+		return h, nil, fmt.Errorf("the mount did not finish: %w", err)
+	}
+	return h, descriptors, nil
 }
 
-const mounted = "mounted"
+func (h handover) send(socket int) error {
+	message, err := json.Marshal(h)
+	if err == nil {
+		_, err = unix.Write(socket, message)
+	}
+	return err
+}
 
 // RunTool mounts a folder and replaces this process with a command, if args are those with which [Mounter.Start] starts it.
+// It also runs a flusher.
 func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 	const (
 		leastArgs = 5
 		socket    = 3 // the first extra file
 	)
+	if len(args) == 2 && args[1] == flushFlag {
+		runFlusher()
+		return 0, true
+	}
 	if len(args) < leastArgs || args[1] != toolFlag {
 		return 0, false
 	}
@@ -135,14 +174,21 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 
 	device, err := mount(args[2])
 	if err != nil {
-		_, _ = unix.Write(socket, []byte(err.Error())) // the runner may have ended
+		_ = handover{Error: err.Error()}.send(socket) // the runner may have ended
 		return exit.Usage, true
 	}
 
-	// The command must not inherit our capabilities, which belong to a thread.
+	// A filter and capabilities belong to a thread.
 	runtime.LockOSThread()
-	_, err = unix.Write(socket, []byte(mounted))
-	err = cmp.Or(err, unix.Sendmsg(socket, []byte{0}, unix.UnixRights(device), nil, 0),
+	h, descriptors := handover{PID: os.Getpid()}, []int{device}
+	if calls, err := installFilter(); err != nil {
+		h.NoSyncs = err.Error()
+	} else {
+		descriptors = append(descriptors, calls) // it is closed on exec
+	}
+
+	// The command must not inherit our capabilities.
+	err = cmp.Or(h.send(socket), unix.Sendmsg(socket, []byte{0}, unix.UnixRights(descriptors...), nil, 0),
 		unix.Prctl(unix.PR_CAP_AMBIENT, unix.PR_CAP_AMBIENT_CLEAR_ALL, 0, 0, 0))
 
 	// A command that kept the device would keep its mount alive without a server, and could then not even be killed.

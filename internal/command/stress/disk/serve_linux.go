@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"log"
-	"math"
 	"path/filepath"
 	"syscall"
 	"time"
@@ -24,8 +23,8 @@ const (
 	syncTime = 2 * time.Millisecond
 )
 
-// serve answers the requests of a mount, until that ends.
-func serve(dir string, device int, timeout time.Duration) (*Disk, error) {
+// serve answers the requests of the mount of a process, until that ends.
+func serve(dir string, pid, device int, timeout time.Duration) (*Disk, error) {
 	dir, err := filepath.EvalSymlinks(dir)
 	if err != nil {
 		unix.Close(device)
@@ -40,9 +39,11 @@ func serve(dir string, device int, timeout time.Duration) (*Disk, error) {
 	// Nothing else changes the folder, so the kernel may cache what it has seen. With passthrough, it would write past this server.
 	cached, quiet := time.Second, log.New(io.Discard, "", 0)
 	options := &fs.Options{EntryTimeout: &cached, AttrTimeout: &cached, NullPermissions: true, Logger: quiet,
-		MountOptions: fuse.MountOptions{MaxWrite: longestCall, DisableSplice: true, DisabledCapabilities: fuse.CAP_PASSTHROUGH, Logger: quiet}}
+		MountOptions: fuse.MountOptions{MaxWrite: longestCall, DisableSplice: true, Logger: quiet,
+			DisabledCapabilities: fuse.CAP_PASSTHROUGH | fuse.CAP_ATOMIC_O_TRUNC}}
 
-	d := &Disk{dir: dir, timeout: timeout, room: mostKept, files: map[uint64]*file{}, ended: make(chan struct{})}
+	d := &Disk{dir: dir, mountPoint: fmt.Sprintf("/proc/%d/root%s", pid, dir), timeout: timeout, ended: make(chan struct{}),
+		room: mostKept, files: map[uint64]*file{}, mappable: map[*fs.LoopbackFile]bool{}}
 	files := fs.NewNodeFS(&node{root.(*fs.LoopbackNode), d}, options)
 	server, err := fuse.NewServer(files, fmt.Sprint("/dev/fd/", device), &options.MountOptions)
 	if err != nil {
@@ -70,40 +71,69 @@ func (n *node) WrapChild(_ context.Context, child fs.InodeEmbedder) fs.InodeEmbe
 // unwantedFlags need aligned buffers, or a real sync. The kernel calls Fsync after each write with O_SYNC or O_DSYNC.
 const unwantedFlags = unix.O_DIRECT | unix.O_SYNC
 
+// Open never gets O_TRUNC, for which the kernel calls Setattr.
 func (n *node) Open(ctx context.Context, flags uint32) (fs.FileHandle, uint32, syscall.Errno) {
-	if flags&unix.O_TRUNC != 0 {
-		defer n.change(nil, 0, math.MaxInt64)()
-	}
-	return n.LoopbackNode.Open(ctx, flags&^unwantedFlags)
+	handle, options, errno := n.LoopbackNode.Open(ctx, flags&^unwantedFlags)
+	n.disk.noteOpen(handle, flags)
+	return handle, options, errno
 }
 
 func (n *node) Create(ctx context.Context, name string, flags, mode uint32, out *fuse.EntryOut) (
 	*fs.Inode, fs.FileHandle, uint32, syscall.Errno,
 ) {
-	return n.LoopbackNode.Create(ctx, name, flags&^unwantedFlags, mode, out)
+	child, handle, options, errno := n.LoopbackNode.Create(ctx, name, flags&^unwantedFlags, mode, out)
+	n.disk.noteOpen(handle, flags)
+	return child, handle, options, errno
+}
+
+func (n *node) Release(ctx context.Context, handle fs.FileHandle) syscall.Errno {
+	open := handle.(*fs.LoopbackFile)
+	n.disk.noteRelease(open)
+	return open.Release(ctx)
 }
 
 func (n *node) Write(ctx context.Context, handle fs.FileHandle, data []byte, offset int64) (uint32, syscall.Errno) {
-	defer n.change(handle, offset, int64(len(data)))()
+	f, done := n.beginChange(handle)
+	defer done()
+
+	if f != nil {
+		f.prepareWrite(offset, offset+int64(len(data)))
+	}
 	return handle.(fs.FileWriter).Write(ctx, data, offset)
 }
 
 func (n *node) Setattr(ctx context.Context, handle fs.FileHandle, in *fuse.SetAttrIn, out *fuse.AttrOut) syscall.Errno {
-	if size, isResized := in.GetSize(); isResized {
-		defer n.change(handle, int64(size), math.MaxInt64-int64(size))()
+	size, isResized := in.GetSize()
+	if !isResized {
+		return n.LoopbackNode.Setattr(ctx, handle, in, out)
+	}
+
+	f, done := n.beginChange(handle)
+	defer done()
+
+	if f != nil {
+		f.prepareTruncation(int64(size))
+		defer f.keepSize(f.readSize())
 	}
 	return n.LoopbackNode.Setattr(ctx, handle, in, out)
 }
 
 func (n *node) Allocate(ctx context.Context, handle fs.FileHandle, offset, size uint64, mode uint32) syscall.Errno {
-	// Reserving space changes no data.
-	if mode&^unix.FALLOC_FL_KEEP_SIZE != 0 {
-		defer n.change(handle, int64(offset), int64(size))()
+	f, done := n.beginChange(handle)
+	defer done()
+
+	if f != nil {
+		// The kernel passes on no other mode that changes data.
+		if mode&(unix.FALLOC_FL_PUNCH_HOLE|unix.FALLOC_FL_ZERO_RANGE) != 0 {
+			f.prepareZeroing(int64(offset), int64(offset+size))
+		}
+		defer f.keepSize(f.readSize())
 	}
 	return handle.(fs.FileAllocater).Allocate(ctx, offset, size, mode)
 }
 
-// Fsync needs no real sync, since the machine stays up. It is also called for fdatasync, for msync, and for a folder.
+// Fsync needs no real sync, since the machine stays up. It is also called for fdatasync, for msync, for their forms in AIO and
+// io_uring, and for a folder.
 func (n *node) Fsync(_ context.Context, handle fs.FileHandle, _ uint32) syscall.Errno {
 	time.Sleep(syncTime)
 	n.disk.sync(n, handle)
@@ -120,11 +150,11 @@ func (n *node) CopyFileRange(context.Context, fs.FileHandle, uint64, *fs.Inode, 
 // OnForget is called once the kernel has no use for a file, as after its deletion.
 func (n *node) OnForget() { n.disk.dropIfDeleted(n.StableAttr().Ino) }
 
-// change must precede each change of a range of the file, and done must follow it.
-func (n *node) change(handle fs.FileHandle, offset, length int64) (done func()) {
+// beginChange must precede each change of the file, and done must follow it. f is nil if the file can lose nothing.
+func (n *node) beginChange(handle fs.FileHandle) (f *file, done func()) {
 	n.disk.mu.Lock()
-	n.disk.remember(n, handle, offset, length)
-	return n.disk.mu.Unlock
+	n.disk.hasWritten = true
+	return n.disk.find(n, handle), n.disk.mu.Unlock
 }
 
 // findPath returns a path of the real file. That of a handle, which may be nil, stays valid during a rename.
