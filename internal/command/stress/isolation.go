@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -19,7 +21,7 @@ import (
 // If it succeeds, the caller must call release after the last command has ended.
 func (o *Options) chooseNetwork(ctx context.Context) (release func(), err error) {
 	if !o.UsesHostNetwork {
-		if o.home, err = network.OpenPlain(); err != nil {
+		if o.home, err = network.OpenPlain(o.listServerPorts(o.listPorts(o.firstPort))...); err != nil {
 			fmt.Fprintf(o.Progress, "Using the host's network: %v.\n", err)
 		}
 	}
@@ -39,6 +41,11 @@ func (o *Options) chooseNetwork(ctx context.Context) (release func(), err error)
 	o.ports = o.listPorts(o.firstPort)
 	o.printPorts()
 	return o.home.Close, nil
+}
+
+// listServerPorts returns the given values of $PORT, and the ports that the commands then name.
+func (o *Options) listServerPorts(ports []int) []int {
+	return slices.Concat(ports, slices.Sorted(maps.Keys(o.findNamedPorts(ports))))
 }
 
 func (o *Options) printPorts() {

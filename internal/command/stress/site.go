@@ -103,7 +103,7 @@ func (r *run) chooseSite() error {
 
 // openNamespaces sets r.network, or else gives up partitions.
 func (r *run) openNamespaces() (err error) {
-	if r.network, err = network.Open(len(r.processes) + 1); err != nil {
+	if r.network, err = network.Open(len(r.processes)+1, r.listServerPorts(r.ports)...); err != nil {
 		return r.forgoPartitions(err.Error(), "docs/STRESS.md has the settings for CI and Docker")
 	}
 	return nil

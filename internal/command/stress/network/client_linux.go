@@ -32,6 +32,7 @@ type request struct {
 
 	Namespaces int
 	Addresses  []net.IP // the machine's own
+	Ports      []int    // that are known to be servers'
 }
 
 type action int
@@ -61,12 +62,15 @@ type Network struct {
 }
 
 // Open creates namespaces, and tests them. Its error says in a clause why this machine does not allow them.
-func Open(namespaces int) (*Network, error) {
-	return open(request{Action: create, Namespaces: namespaces})
+// No connection gets one of ports as its local port.
+func Open(namespaces int, ports ...int) (*Network, error) {
+	return open(request{Action: create, Namespaces: namespaces, Ports: ports})
 }
 
 // OpenPlain is [Open] for a plain network. That has the namespace 0, and no links to impair, heal or count.
-func OpenPlain() (*Network, error) { return open(request{Action: createPlain}) }
+func OpenPlain(ports ...int) (*Network, error) {
+	return open(request{Action: createPlain, Ports: ports})
+}
 
 func open(creation request) (n *Network, err error) {
 	creation.Addresses = ListOwnAddresses()

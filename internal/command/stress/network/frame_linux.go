@@ -8,11 +8,17 @@ import (
 // A frame has a virtio header, an Ethernet header and an IP packet.
 const (
 	ethernetAt   = 10
-	ipAt         = ethernetAt + 14
+	ipAt         = ethernetAt + ethernetHeader
 	longestFrame = 1 << 17 // twice the MTU of lo
 )
 
-const tcp, udp = 6, 17
+const (
+	ethernetHeader, ipv4Header, ipv6Header, tcpHeader, udpHeader = 14, 20, 40, 20, 8
+
+	tcp, udp                  = 6, 17
+	destinationAt, tcpFlagsAt = 2, 13
+	syn, ack                  = 0x02, 0x10
+)
 
 // A flow is one direction of a TCP connection, or the datagrams from one socket to another.
 type flow struct {
@@ -31,8 +37,6 @@ type segment struct {
 
 // parseFrame returns false for other protocols, and for the later fragments of a datagram.
 func parseFrame(frame []byte) (s segment, ok bool) {
-	const ipv4Header, ipv6Header, tcpHeader, udpHeader = 20, 40, 20, 8
-
 	var from, to, rest []byte
 	switch ip := frame[min(ipAt, len(frame)):]; {
 	case len(ip) >= ipv4Header && ip[0]>>4 == 4:
@@ -49,15 +53,14 @@ func parseFrame(frame []byte) (s segment, ok bool) {
 
 	switch {
 	case s.protocol == tcp && len(rest) >= tcpHeader:
-		const syn, ack = 0x02, 0x10
-		s.opens, s.data = rest[13]&(syn|ack) == syn, len(rest)-4*int(rest[12]>>4)
+		s.opens, s.data = rest[tcpFlagsAt]&(syn|ack) == syn, len(rest)-4*int(rest[12]>>4)
 	case s.protocol == udp && len(rest) >= udpHeader:
 		s.data = len(rest) - udpHeader
 	default:
 		return s, false
 	}
 
-	s.from, s.to = parseEndpoint(from, rest), parseEndpoint(to, rest[2:])
+	s.from, s.to = parseEndpoint(from, rest), parseEndpoint(to, rest[destinationAt:])
 	return s, true
 }
 

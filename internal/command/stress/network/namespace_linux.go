@@ -47,9 +47,9 @@ func newNamespace(setUp func(*namespace) error) (*namespace, error) {
 	})
 }
 
-// attach sets up the i-th of count namespaces of a switch. It must run in that namespace.
-func (ns *namespace) attach(i, count int, addresses []net.IP) (err error) {
-	tune(i, count)
+// attach sets up a namespace of a switch, which picks its local ports from own. It must run in that namespace.
+func (ns *namespace) attach(own portRange, addresses []net.IP) (err error) {
+	tune(own)
 	if err := configureLoopback(addresses); err != nil {
 		return fmt.Errorf("configure lo: %w", err)
 	}
@@ -57,7 +57,7 @@ func (ns *namespace) attach(i, count int, addresses []net.IP) (err error) {
 	if ns.sockets, err = netlink.Dial(unix.NETLINK_SOCK_DIAG, nil); err != nil {
 		return err
 	}
-	ns.tap, err = openTap()
+	ns.tap, err = openTap(foreignFilter)
 	return err
 }
 
@@ -69,31 +69,31 @@ func (ns *namespace) do(job func() error) error {
 }
 
 // tune makes two faults of the switch rare, from both of which TCP recovers. So /proc/sys may be read-only, as in a container.
-func tune(i, count int) {
-	const firstPort, ports = 32768, 28232 // Linux's default range
-
-	share := ports / count
+func tune(own portRange) {
 	for name, value := range map[string]string{
-		"ip_local_port_range": fmt.Sprint(firstPort+i*share, firstPort+(i+1)*share-1), // no two namespaces pick the same port
-		"tcp_wmem":            "4096 16384 131072",                                    // more in flight would overflow the tap
+		"ip_local_port_range": fmt.Sprint(own.first, own.last), // no two namespaces pick the same port
+		"tcp_wmem":            "4096 16384 131072",             // more in flight would overflow the tap
 	} {
 		_ = os.WriteFile("/proc/sys/net/ipv4/"+name, []byte(value), 0)
 	}
 }
 
-// openTap returns a socket for the packets that lo discards.
-func openTap() (*packet.Conn, error) {
-	onlyForeign, err := bpf.Assemble([]bpf.Instruction{
-		bpf.LoadExtension{Num: bpf.ExtType},
-		bpf.JumpIf{Cond: bpf.JumpEqual, Val: unix.PACKET_OTHERHOST, SkipFalse: 1},
-		bpf.RetConstant{Val: longestFrame},
-		bpf.RetConstant{Val: 0},
-	})
+// foreignFilter passes the packets that lo discards.
+var foreignFilter = []bpf.Instruction{
+	bpf.LoadExtension{Num: bpf.ExtType},
+	bpf.JumpIf{Cond: bpf.JumpEqual, Val: unix.PACKET_OTHERHOST, SkipFalse: 1},
+	bpf.RetConstant{Val: longestFrame},
+	bpf.RetConstant{Val: 0},
+}
+
+// openTap returns a socket for the packets of lo that pass a filter.
+func openTap(filter []bpf.Instruction) (*packet.Conn, error) {
+	code, err := bpf.Assemble(filter)
 	if err != nil {
 		return nil, err
 	}
 
-	tap, err := packet.Listen(&net.Interface{Index: loopbackIndex}, packet.Raw, unix.ETH_P_ALL, &packet.Config{Filter: onlyForeign})
+	tap, err := packet.Listen(&net.Interface{Index: loopbackIndex}, packet.Raw, unix.ETH_P_ALL, &packet.Config{Filter: code})
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@
 // (switch_linux.go). That rests on the kernel's behaviour, so each start tests it (selftest_linux.go).
 //
 // A plain network has one namespace with an ordinary lo, and forwards nothing. It only keeps its processes from the host's network.
+// In both kinds, no connection gets the port of a server as its local port (reserve_linux.go).
 //
 // A Go program cannot enter a user namespace once it runs. So the switch is a second process of the same binary (server_linux.go),
 // which also starts the commands. It never has the host's network, and its namespaces end with it and with those commands.

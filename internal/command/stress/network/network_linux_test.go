@@ -104,16 +104,23 @@ func TestPackets(t *testing.T) {
 	}
 
 	var s server
-	if err := s.create(request{Namespaces: 3, Addresses: []net.IP{net.ParseIP("192.0.2.1")}}); err != nil {
+	if err := s.create(request{Namespaces: 3, Ports: []int{namedPort}, Addresses: []net.IP{net.ParseIP("192.0.2.1")}}); err != nil {
 		t.Fatal(err)
 	}
 	for name, test := range map[string]func(*testing.T, *server){
 		"addresses": testAddresses, "refusal": testRefusal, "bulk": testBulk,
 		"cut": testCut, "one way": testOneWay, "delay": testDelay, "datagrams": testDatagrams,
+		"own port": testOwnPort, "reservations": testReservations,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, &s) })
 		s.packets.heal()
 	}
+
+	var plain server
+	if err := plain.createPlain(request{Ports: []int{namedPort}}); err != nil {
+		t.Fatal(err)
+	}
+	t.Run("plain reservations", func(t *testing.T) { testReservations(t, &plain) })
 }
 
 func mustConnect(t *testing.T, s *server, from, to int, address string) (near, far net.Conn) {

@@ -16,10 +16,10 @@ var errNoNamespaces = errors.New("only Linux has network namespaces")
 type Network struct{}
 
 // Open returns an error.
-func Open(int) (*Network, error) { return nil, errNoNamespaces }
+func Open(int, ...int) (*Network, error) { return nil, errNoNamespaces }
 
 // OpenPlain returns an error.
-func OpenPlain() (*Network, error) { return nil, errNoNamespaces }
+func OpenPlain(...int) (*Network, error) { return nil, errNoNamespaces }
 
 // Start returns an error.
 func (*Network) Start(int, *exec.Cmd, int) (Process, error) { return Process{}, errNoNamespaces }

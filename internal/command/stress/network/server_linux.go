@@ -72,6 +72,7 @@ func ReceiveDescriptors(conn *net.UnixConn) ([]int, error) {
 type server struct {
 	namespaces []*namespace
 	packets    *packetSwitch
+	reserved   reservations
 }
 
 func (s *server) serve(socket *os.File, files []*os.File) {
@@ -118,9 +119,15 @@ func (s *server) serve(socket *os.File, files []*os.File) {
 }
 
 func (s *server) create(q request) error {
+	s.reserved.add(q.Ports...)
+
 	var ports []port
 	for i := range q.Namespaces {
-		ns, err := newNamespace(func(ns *namespace) error { return ns.attach(i, q.Namespaces, q.Addresses) })
+		ns, err := newNamespace(func(ns *namespace) error {
+			own := localPorts.share(i, q.Namespaces)
+			s.reserved.join(own)
+			return ns.attach(own, q.Addresses)
+		})
 		if err != nil {
 			return fmt.Errorf("namespaces cannot be set up: %w", err)
 		}
@@ -131,7 +138,10 @@ func (s *server) create(q request) error {
 	for i, ns := range s.namespaces {
 		go func() {
 			defer abort.ExitOnPanic()
-			err := ns.capture(func(frame []byte) { s.packets.forward(i, frame) })
+			err := ns.capture(func(frame []byte) {
+				s.reserved.addDialled(frame)
+				s.packets.forward(i, frame)
+			})
 
 			// A namespace without packets would look like a fault of its node.
 			fmt.Fprintln(os.Stderr, "raftdiag: capture packets:", err)
@@ -147,7 +157,16 @@ func (s *server) create(q request) error {
 }
 
 func (s *server) createPlain(q request) error {
-	ns, err := newNamespace(func(*namespace) error { return configurePlainLoopback(q.Addresses) })
+	s.reserved.add(q.Ports...)
+	ns, err := newNamespace(func(ns *namespace) error {
+		if err := configurePlainLoopback(q.Addresses); err != nil {
+			return err
+		}
+
+		s.reserved.join(localPorts)
+		s.reserved.watchDials(ns)
+		return nil
+	})
 	if err != nil {
 		return fmt.Errorf("namespaces cannot be set up: %w", err)
 	}

@@ -133,23 +133,36 @@ func (s *packetSwitch) route(from int, seg segment) int {
 
 // findOwner returns the namespace with a socket for a flow. Without one, that is the sender's, whose kernel then refuses the packet.
 func (s *packetSwitch) findOwner(from int, f flow) int {
+	// If a connection has got the port of its destination, the sender's only socket for it is that connection itself.
+	isReflexive := f.protocol == tcp && f.from == f.to
+	accepts := func(i int) bool { return (i != from || !isReflexive) && s.ports[i].accepts(f) }
+
 	wanted := service{f.protocol, f.to}
 	last, isKnown := s.owners[wanted]
 	switch {
-	case s.ports[from].accepts(f):
+	case accepts(from):
 		return from
-	case isKnown && s.ports[last].accepts(f):
+	case isKnown && accepts(last):
 		return last
 	}
 
-	if owner := slices.IndexFunc(s.ports, func(p port) bool { return p.accepts(f) }); owner >= 0 {
-		s.owners[wanted] = owner
-		return owner
+	for owner := range s.ports {
+		if accepts(owner) {
+			s.owners[wanted] = owner
+			return owner
+		}
 	}
 
 	// A node that is down behind a cut cannot refuse anything.
 	if isKnown && s.links[Link{from, last}].IsCut {
 		return last
+	}
+
+	// Any other kernel refuses it. Namespace 0 is the clients', whose links are never cut.
+	if isReflexive && from == 0 {
+		return 1
+	} else if isReflexive {
+		return 0
 	}
 	return from
 }
