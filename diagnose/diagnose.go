@@ -263,6 +263,8 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		HasUnreadMember:   l.hasUnreadMember(),
 		Errors:            l.listUnknownErrors(l.Inputs, o.Formats, true),
 		IsHeuristic:       func(source string) bool { return isHeuristic[source] },
+
+		MayStemFromBlindLoss: l.doubtPowerLoss(o.Formats),
 	}
 }
 

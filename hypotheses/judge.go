@@ -94,6 +94,10 @@ type Options struct {
 	// Stress is the run of raftdiag stress that wrote the logs, or nil. What it has staged is no finding.
 	Stress *model.StressRun
 
+	// MayStemFromBlindLoss reports whether a power loss of that run can explain what some lines show, since it did not see sync and
+	// syncfs. It may be nil.
+	MayStemFromBlindLoss func([]model.Quote) bool
+
 	// SkipsExplainers leaves out the search for the causes of incidents in logs with messages. The states, the incidents and their
 	// times stay the same.
 	SkipsExplainers bool
@@ -219,6 +223,7 @@ func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Rep
 		g := &groups[i]
 		g.TestRun = o.Test
 		decision.Allow(g, o.Allowed)
+		decision.SetAsideUnproven(g, o.Stress, o.MayStemFromBlindLoss)
 		restoreLatency(g, latencies[g.Group])
 		if j := o.journal(); j != nil {
 			g.Members, g.Latency = j.Correct(g.Members), nil // its latencies are those of the staged faults

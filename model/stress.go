@@ -169,12 +169,18 @@ type StressDisk struct {
 	HasSynced  bool         `json:"synced"`                // it has synced any file or folder since the step restarted it
 	Files      []StressFile `json:"files,omitzero"`        // those that lost writes, the most first
 	OtherFiles int          `json:"other_files,omitempty"` // how many more did
+
+	// SeesSyncs is set if the run has seen this node's calls of sync and syncfs, which journals of 0.13 never say.
+	SeesSyncs bool `json:"sees_syncs,omitempty"`
 }
+
+// MayHaveLostSynced reports whether the power loss may have undone writes that sync or syncfs had made durable.
+func (d StressDisk) MayHaveLostSynced() bool { return !d.SeesSyncs && len(d.Files) > 0 }
 
 // A StressFile is a file whose unsynced writes were undone.
 type StressFile struct {
 	Path      string `json:"path"`   // within $DATA
-	Writes    int    `json:"writes"` // how many writes and changes of its size were undone
+	Writes    int    `json:"writes"` // how many writes and truncations were undone
 	WasSynced bool   `json:"synced"` // at any time since the step restarted its node
 }
 
@@ -217,6 +223,9 @@ const (
 	StressBreach     StressOutcome = "breach"
 
 	StressNonlinearizable StressOutcome = "nonlinearizable" // as by a stale read
+
+	// StressUnproven is a loss, a stale read or a breach that a power loss may have caused by undoing durable writes.
+	StressUnproven StressOutcome = "unproven"
 )
 
 // IsFailure reports whether the cluster has failed a step.
@@ -227,7 +236,7 @@ func (o StressOutcome) Verdict() RunVerdict {
 	switch o {
 	case StressPassed:
 		return Healthy
-	case StressUnfinished:
+	case StressUnfinished, StressUnproven:
 		return Undecided
 	case StressLost, StressNonlinearizable:
 		return Unsafe

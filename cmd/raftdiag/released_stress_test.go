@@ -47,7 +47,7 @@ func TestReleasedStress(t *testing.T) {
 				t.Errorf("the stored report: %v", err)
 			}
 
-			dir := unpackReleased(t, filepath.Join(folder, "*.gz"))
+			dir := unpackRun(t, folder)
 			result := Run(t, dir, nil, "analyze", ".", "-o", "json")
 			var is, was struct{ Groups []map[string]any }
 			if err := errors.Join(json.Unmarshal(result.Out, &is), json.Unmarshal(stored, &was)); err != nil || result.Code != code {
@@ -77,7 +77,7 @@ func TestReleasedFindings(t *testing.T) {
 	for _, name := range []string{"unsynced", "client-stalled"} {
 		t.Run(name, func(t *testing.T) {
 			folder := filepath.Join(releasedPowerLoss, name)
-			result := Run(t, unpackReleased(t, filepath.Join(folder, "*.gz")), nil, "analyze", ".", "-o", "json")
+			result := Run(t, unpackRun(t, folder), nil, "analyze", ".", "-o", "json")
 
 			var is, was struct{ Answer struct{ Findings any } }
 			if err := errors.Join(json.Unmarshal(result.Out, &is), json.Unmarshal(readUnpacked(t, folder+".json.gz"), &was)); err != nil {

@@ -13,7 +13,7 @@ func stateOfRun(run *model.StressRun) model.AnswerState {
 	switch run.Outcome {
 	case model.StressPassed:
 		return model.Fine
-	case model.StressUnfinished:
+	case model.StressUnfinished, model.StressUnproven:
 		return model.Open
 	case model.StressNoWrites:
 		return model.Down

@@ -53,7 +53,7 @@ func sayDetailOfRun(g *model.Group) string {
 	}
 
 	switch {
-	case g.Audit == nil, len(g.Breaches()) > 0:
+	case g.Audit == nil, len(g.Breaches()) > 0, run.Outcome == model.StressUnproven:
 	case run.Outcome == model.StressBreach: // the journal may be of another release
 		audit = "That was the result during the run. This audit finds none."
 	case run.Witness == nil && len(g.Episodes) == 0: // the audit sees no reads, and says nothing about a stall
@@ -65,7 +65,7 @@ func sayDetailOfRun(g *model.Group) string {
 // sayHistoryOfRun returns the faults around a lost write, and what the logs show of the entry or the node that failed.
 func sayHistoryOfRun(run *model.StressRun, x *model.Explanation) string {
 	// A write that a read has found was lost later, so the faults around it say nothing.
-	if run.FirstLost == nil || run.FirstLost.WasFound || run.Witness != nil {
+	if run.FirstLost == nil || run.FirstLost.WasFound || run.Witness != nil || run.Outcome == model.StressUnproven {
 		return x.History
 	}
 	return JoinSentences(sayFaultsOfLoss(run), x.History)

@@ -60,6 +60,9 @@ func adviseToMeasure(run *model.StressRun, quotesError bool) string {
 		return adviseOnWitness(run)
 	case model.StressLost:
 		return adviseOnLoss(run)
+	case model.StressUnproven:
+		return "If the server calls neither sync nor syncfs, this is a bug. Otherwise repeat the run where seccomp notifications show " +
+			"those calls, as on Linux 5.19 or later."
 	}
 	return ""
 }

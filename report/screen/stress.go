@@ -113,9 +113,7 @@ func (b *builder) addFailedStep(s *Screen) {
 		s.addNote(isOnlyLead && !displacesNetwork, ClientOutputNote, shortenClientOutput(strings.TrimSpace(line)))
 	}
 
-	if len(run.PowerLoss) > 0 {
-		s.addNote(run.Step == journal.PowerLossStep || run.Outcome == model.StressLost, PowerLossNote, describePowerLoss(run.PowerLoss))
-	}
+	addPowerLoss(s, run)
 	if len(run.Stacks) > 0 {
 		s.addNote(namesCall, StacksNote, describeStacks(run.Stacks))
 	}

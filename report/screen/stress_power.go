@@ -1,11 +1,27 @@
 package screen
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )
+
+// addPowerLoss adds what the last power loss of a failed run did, if there was one.
+func addPowerLoss(s *Screen, run *model.StressRun) {
+	if len(run.PowerLoss) == 0 {
+		return
+	}
+
+	// The headline of an unproven failure has that limit.
+	text, isUnproven := describePowerLoss(run.PowerLoss), run.Outcome == model.StressUnproven
+	if slices.ContainsFunc(run.PowerLoss, model.StressDisk.MayHaveLostSynced) && !isUnproven {
+		text += " This run could not see sync(2) and syncfs(2), so those changes may have been durable."
+	}
+	s.addNote(run.Step == journal.PowerLossStep || run.Outcome == model.StressLost || isUnproven, PowerLossNote, text)
+}
 
 // describePowerLoss says which files the last power loss has changed. That is no fault by itself: a server need not sync what it can
 // rebuild, or has not acknowledged. It gives no count, since the kernel divides a large write, and a reader would think of clients' writes.
@@ -22,7 +38,7 @@ func describePowerLoss(disks []model.StressDisk) string {
 			others = append(others, d.Node)
 		}
 
-		if !d.HasSynced {
+		if d.SeesSyncs && !d.HasSynced {
 			unsynced = append(unsynced, d.Node)
 		}
 	}
@@ -36,7 +52,7 @@ func describePowerLoss(disks []model.StressDisk) string {
 
 	text := strings.Join(clauses, "; ") + "."
 	if len(unsynced) > 0 {
-		text += " No sync call of " + phrase.Or(unsynced) + " was seen; sync(2) and syncfs(2) cannot be seen."
+		text += " No sync call of " + phrase.Or(unsynced) + " was seen."
 	}
 	return text
 }

@@ -39,6 +39,10 @@ func (r *run) preparePowerLoss() (err error) {
 	if r.mounter, err = disk.FindMounter(start, r.Timeout); err != nil {
 		return r.forgoPowerLoss(err.Error(), "docs/STRESS.md has the settings for CI and Docker")
 	}
+
+	if reason := r.mounter.WhyNoSyncs(); reason != "" {
+		fmt.Fprintf(r.Progress, "The power loss cannot see sync and syncfs, so a lost write would be unproven: %s.\n", reason)
+	}
 	return nil
 }
 
@@ -102,14 +106,15 @@ func (r *run) undoWrites(disks map[*node]*disk.Disk) (hasWritten bool, err error
 	// A store may have a file for each key.
 	const mostFiles = 20
 
-	record := journal.Record{Kind: journal.PowerLost}
+	record := journal.Record{Kind: journal.PowerLost, Lines: map[string]int64{}}
 	for _, n := range r.nodes {
 		loss, undoErr := disks[n].Undo()
 		err, hasWritten = cmp.Or(err, undoErr), hasWritten || loss.HasWritten
 
 		listed := loss.Files[:min(len(loss.Files), mostFiles)]
-		record.Disks = append(record.Disks,
-			model.StressDisk{Node: n.name, HasSynced: loss.HasSynced, Files: listed, OtherFiles: len(loss.Files) - len(listed)})
+		record.Disks = append(record.Disks, model.StressDisk{Node: n.name, HasSynced: loss.HasSynced, SeesSyncs: loss.SeesSyncs,
+			Files: listed, OtherFiles: len(loss.Files) - len(listed)})
+		record.Lines[n.name] = n.log.size().lines
 	}
 
 	if err == nil && hasWritten {

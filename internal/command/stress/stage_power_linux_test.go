@@ -32,6 +32,8 @@ func TestPowerLossOutcomes(t *testing.T) {
 		// The line of the second start is gone at the third.
 		"it undoes a write": {node: appends + `echo >>starts$I; [ $(wc -l <starts$I) = $(wc -l <"$DATA/log") ] || exit 9; ` + mockNode,
 			steps: steps, outcome: model.StressExited, says: "exit status 9"},
+		"sync keeps it": {node: appends + `sync; echo >>starts$I; [ $(wc -l <starts$I) = $(wc -l <"$DATA/log") ] || exit 9; ` + mockNode,
+			steps: steps, outcome: passed},
 		"on the host": {node: appends + mockNode, steps: steps, edit: onHost, outcome: passed, says: "torn writes"},
 
 		"no data, by default": {steps: steps, edit: unnamed, outcome: passed, says: `power loss \(no node writes to \$DATA`},

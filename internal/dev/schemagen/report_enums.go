@@ -93,7 +93,7 @@ var enums = map[string][]any{
 	"TestRun.outcome": enumOf(model.TestUnfinished, model.TestPassed, model.TestFailed),
 	"StressRun.outcome": enumOf(model.StressPassed, model.StressUnfinished, model.StressNoWrites, model.StressExited, model.StressBehind,
 		model.StressNoMajority, model.StressUnreadable, model.StressUnreliable, model.StressLost, model.StressBreach,
-		model.StressNonlinearizable),
+		model.StressNonlinearizable, model.StressUnproven),
 	"StressFault.kind": enumOf(model.StressKilled, model.StressPaused, model.StressIsolated, model.StressOneWay, model.StressSplit,
 		model.StressDelayed),
 }

@@ -52,7 +52,7 @@ const (
 	Resumed    Kind = "resumed"     // Nodes
 	Cut        Kind = "cut"         // Links, Nodes, Peers
 	Healed     Kind = "healed"      // it ends all cuts
-	PowerLost  Kind = "power-lost"  // Disks; it follows the kill
+	PowerLost  Kind = "power-lost"  // Disks, Lines; it follows the kill
 	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Ending or Reply, Step, Fault, and Output for the first of its kind
 	ReadFrom   Kind = "read"        // the same; OK says that it found the write
 	Put        Kind = "put"         // as Wrote, for a key of --linearizable

@@ -37,6 +37,7 @@ type Journal struct {
 	wait         writeWait
 	log          callLog
 	failedWrites []int // the $N of those that failed the step
+	blindLosses  []blindLoss
 
 	outage             *Record // the failure of a step that the runner has passed
 	passedBeforeOutage int     // steps
@@ -135,6 +136,7 @@ func (j *Journal) add(r Record, line int64) error {
 	case PowerLost:
 		// The kill and the restart before this one have only put the nodes on their mounts.
 		run.PowerLoss, j.staged = r.Disks, []string{"cut the power of all nodes"}
+		j.notePowerLoss(r)
 	case Got:
 		if r.OK {
 			run.CheckedReads++
@@ -195,6 +197,7 @@ func (j *Journal) isReachable(nodes []string) bool {
 func (j *Journal) finish() {
 	j.judgeUnfinished()
 	j.failOnOutage()
+	j.doubtOutcome()
 
 	run := &j.Run
 	for _, node := range run.Nodes {

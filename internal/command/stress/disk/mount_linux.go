@@ -97,9 +97,11 @@ func (m *Mounter) Start(cmd *exec.Cmd, dir string, start func(*exec.Cmd) error) 
 	}
 
 	d, err := serve(dir, h.PID, descriptors[0], m.timeout)
-	if calls != nil && err != nil {
+	switch {
+	case calls == nil:
+	case err != nil:
 		calls.Close()
-	} else if calls != nil {
+	default:
 		d.seesSyncs = true
 		go d.serveSyncs(calls)
 	}

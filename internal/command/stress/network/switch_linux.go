@@ -153,18 +153,17 @@ func (s *packetSwitch) findOwner(from int, f flow) int {
 		}
 	}
 
-	// A node that is down behind a cut cannot refuse anything.
-	if isKnown && s.links[Link{from, last}].IsCut {
+	switch {
+	case isKnown && s.links[Link{from, last}].IsCut: // a node that is down behind a cut cannot refuse anything
 		return last
+	case !isReflexive:
+		return from
+	case from == 0:
+		return 1
 	}
 
 	// Any other kernel refuses it. Namespace 0 is the clients', whose links are never cut.
-	if isReflexive && from == 0 {
-		return 1
-	} else if isReflexive {
-		return 0
-	}
-	return from
+	return 0
 }
 
 func (s *packetSwitch) impair(links []Link, state Impairment) {
