@@ -174,7 +174,7 @@ var thirdParty = map[string][]string{
 	"report/redact":                   {"github.com/tidwall/gjson"},
 	"internal/base/process/stream":    {"golang.org/x/term", "golang.org/x/sys/unix"},
 	"internal/command/stress":         {"golang.org/x/time/rate"},
-	"internal/command/stress/disk":    {"github.com/hanwen/go-fuse/v2/", "golang.org/x/sys/unix"},
+	"internal/command/stress/disk":    {"github.com/hanwen/go-fuse/v2/", "golang.org/x/net/bpf", "golang.org/x/sys/unix"},
 	"internal/command/stress/network": {"github.com/mdlayher/", "golang.org/x/net/bpf", "golang.org/x/sys/unix"},
 	"internal/command/testrun":        {"golang.org/x/sys/unix"},
 	"internal/input/datadir":          {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
