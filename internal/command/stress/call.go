@@ -54,11 +54,11 @@ func (c *clients) call(kind journal.Kind, target *node, x item, limit time.Durat
 		got = c.callShell(c.commandOf(kind), target, x, limit)
 	}
 
-	if got.code != noExit {
-		c.silences.noteResponse(route{kind, target})
+	r := c.newResult(got, target, x)
+	if r.code != noExit {
+		c.silences.noteEnd(route{kind, target}, r)
 	}
 
-	r := c.newResult(got, target, x)
 	switch {
 	case !isWrite || !r.ok:
 	case !got.output.hasSought:

@@ -24,12 +24,14 @@ type route struct {
 type silences struct {
 	mu    sync.Mutex
 	since map[route]time.Time // when the first call after the last response began
+
+	hasResponded map[route]bool // a server has, since the reset
 }
 
 func (s *silences) reset() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.since = map[route]time.Time{}
+	s.since, s.hasResponded = map[route]time.Time{}, map[route]bool{}
 }
 
 func (s *silences) noteCall(x route) {
@@ -40,10 +42,20 @@ func (s *silences) noteCall(x route) {
 	}
 }
 
-func (s *silences) noteResponse(x route) {
+// noteEnd takes the result of a call that has not timed out.
+func (s *silences) noteEnd(x route, r result) {
+	isResponse := r.ok || !r.hasReachedNothing()
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.since, x)
+	s.hasResponded[x] = s.hasResponded[x] || isResponse
+}
+
+func (s *silences) haveAllResponded(kind journal.Kind, nodes []*node) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return !slices.ContainsFunc(nodes, func(n *node) bool { return !s.hasResponded[route{kind, n}] })
 }
 
 // measure returns for how long calls have got no response, which is 0 if none waits.
@@ -56,37 +68,38 @@ func (s *silences) measure(x route) time.Duration {
 	return 0
 }
 
-// expectResponses returns a failure if no call of a kind through some node gets a response for the whole timeout. The followers of some
-// servers never respond, so all other nodes must, or all must have done so after an earlier step.
+// expectResponses returns a failure if no call of a kind through some node gets a response for the whole timeout.
 func (r *run) expectResponses(kind journal.Kind) error {
+	r.haveAllResponded[kind] = r.haveAllResponded[kind] || r.clients.silences.haveAllResponded(kind, r.nodes)
+
 	silence := func(n *node) time.Duration { return r.clients.silences.measure(route{kind, n}) }
-
-	// One call may have been lost in an election, so each round makes a new one.
-	silent := r.nodes
-	callAgain := func() {
-		silent = filter(silent, func(n *node) bool { return silence(n) > r.clients.patience() })
-		silent = selectInParallel(silent, func(n *node) bool { return !r.respondsTo(kind, n) })
+	listSilent := func(nodes []*node) []*node {
+		return selectInParallel(nodes, func(n *node) bool { return !r.respondsTo(kind, n) })
 	}
-
-	if callAgain(); len(silent) > 1 && !r.haveAllResponded[kind] {
+	if !slices.ContainsFunc(r.nodes, func(n *node) bool { return silence(n) > r.clients.patience() }) {
 		return nil
 	}
 
+	// The followers of some servers never respond. So one must do so now, or all must have after an earlier step.
+	silent := listSilent(r.nodes)
+	if !includesFollower(len(r.nodes)-len(silent)) && !r.haveAllResponded[kind] {
+		return nil
+	}
+
+	// A single call may have been lost in an election, so each round makes new ones.
 	defer r.announce(r.Timeout, "waiting for %s to respond", phrase.List(namesOf(silent)))()
-	isHung := func(n *node) bool { return silence(n) >= r.Timeout }
-	for len(silent) > 0 && !slices.ContainsFunc(silent, isHung) {
+	for ; len(silent) > 0; silent = listSilent(silent) {
+		if hung := filter(silent, func(n *node) bool { return silence(n) >= r.Timeout }); len(hung) > 0 {
+			return r.describeHung(kind, hung)
+		}
 		if err := r.linger(probeInterval); err != nil {
 			return err
 		}
-		callAgain()
 	}
+	return nil
+}
 
-	hung := filter(silent, isHung)
-	if len(hung) == 0 {
-		r.haveAllResponded[kind] = r.haveAllResponded[kind] || !slices.ContainsFunc(r.nodes, func(n *node) bool { return silence(n) > 0 })
-		return nil
-	}
-
+func (r *run) describeHung(kind journal.Kind, hung []*node) *failure {
 	f := fail(model.StressBehind, "%s stopped responding: for %s, no %s through %s got a response.",
 		nameProcesses(hung), phrase.Duration(r.Timeout), kind, phrase.Plural(len(hung), "it", "them"))
 	f.Nodes = namesOf(hung)
@@ -99,7 +112,7 @@ func (r *run) respondsTo(kind journal.Kind, n *node) bool {
 		r.clients.probe(n, r.clients.patience())
 	} else {
 		newest, _ := r.clients.lastAcknowledged()
-		r.clients.read(n, newest.n, time.Now().Add(r.Timeout/4))
+		r.clients.read(n, newest.n, time.Now().Add(max(r.Timeout/4, r.clients.patience())))
 	}
 	return r.clients.silences.measure(route{kind, n}) < r.clients.patience()
 }

@@ -31,6 +31,8 @@ func TestHungNodes(t *testing.T) {
 			outcome: model.StressBehind, says: "process b stopped responding.*no read"},
 		"its writes hang after a pause": {node: `trap ': >hung$I' CONT; ` + strings.Replace(statedNode, "exec sleep 600", "while :; do sleep 0.2; done", 1),
 			write: hangs + refuses + ": >k$N", steps: "follower-pause", outcome: model.StressBehind, says: "process b stopped responding.*no write"},
+		"both followers hang": {node: hangsAfterRestart, write: refuses + ": >k$N", read: "[ $I = 1 ] || { " + hangs + "}; " + refuses + mockRead,
+			steps: "all-restart", outcome: model.StressBehind, says: "processes b and c stopped responding"},
 		"followers never respond": {node: statedNode, write: refuses + ": >k$N", read: "[ $I = 1 ] || sleep 600; " + mockRead, timeout: short,
 			outcome: passed},
 
