@@ -115,7 +115,7 @@ func (r *run) checkNoneSucceeded(since time.Time, stopped []*node) error {
 		return err
 	}
 	if leaves, _ := r.leavesMajority(stopped); leaves {
-		r.noteUntested("a stopped majority (" + phrase.List(namesOf(stopped)) + " were no majority of the voters in the logs)")
+		r.noteUntested("a stopped majority (the logs show other voters than the Procfile)")
 		return nil
 	}
 

@@ -69,7 +69,7 @@ func TestMajorityIsThatOfTheLogs(t *testing.T) {
 
 	checkOutcomes(t, map[string]mockCase{
 		"two of five are stopped": {node: grows, edit: withJoiners, write: isSecondPaused + " && : >grown; true", steps: "majority-pause",
-			outcome: passed, says: "b and c were no majority"},
+			outcome: passed, says: "a stopped majority .the logs show other voters"},
 		"two of five never run": {node: grows, write: isSecondPaused + " && : >grown; [ ! -e grown ]", steps: "follower-pause", timeout: short,
 			outcome: unfinished, says: "5 voters, and the Procfile runs no majority of them without b"},
 	})

@@ -67,7 +67,8 @@ func (r *run) mayNeedHost(err error) bool {
 
 // adviseOnIsolation adds the ways out of the namespace to a usage error of the start. The screen has them for a failure.
 func (r *run) adviseOnIsolation(err error) error {
-	if _, isUnusable := errors.AsType[exit.Error](err); !isUnusable || !r.mayNeedHost(err) {
+	hasWorked := len(r.readBack) > 0
+	if _, isUnusable := errors.AsType[exit.Error](err); !isUnusable || hasWorked || !r.mayNeedHost(err) {
 		return err
 	}
 	return exit.Usagef("%w; %s", err, journal.IsolationHint)

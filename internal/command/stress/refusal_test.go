@@ -20,7 +20,7 @@ func TestRefusalsAreNoLoss(t *testing.T) {
 	const (
 		// Only the second node takes writes, and the others exit with 0 too.
 		refusing = `[ $I = 2 ] || { echo "{\"ok\":false,\"leader\":2}"; exit; }; echo $V >$K; echo "{\"ok\":true,\"index\":$N}"`
-		quoted   = `got: {"ok":false,"leader":2}.*got: {"ok":true.*--ok TEXT`
+		quoted   = `got: {"ok":false,"leader":2}.*got: {"ok":true.*--ok TEXT[^;]*$`
 	)
 	declared := func(text string) func(*Options) { return func(o *Options) { o.HasKeys, o.OKText = true, &text } }
 	checked := func(o *Options) { o.HasKeys, o.IsLinearizable = true, true }
