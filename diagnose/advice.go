@@ -68,7 +68,14 @@ func (l *Logs) listUnknownErrors(inputs []model.Input, formats *parser.Described
 		last := model.Quote{Source: in.Source, Line: errors.Last}
 		last.Text = l.Text(last.Position())
 		annotateQuotes([]*model.Quote{&last}, inputs, formats)
-		at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(last.Text)
+
+		// The message alone would not show that its line is a statement or a mapped line.
+		text := last.Text
+		if l.Masker().IsListed(text) {
+			text = l.Mask(text)
+		}
+
+		at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(text)
 		if message == "" || at != model.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
 			continue
 		}

@@ -19,11 +19,11 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
@@ -482,17 +482,15 @@ func (l *Logs) finish(r *model.Report, formats *parser.Described) {
 	l.addLastErrors(r, formats)
 	l.explainNothingRead(r)
 
-	if formats != nil {
-		maskQuotes(r, formats)
-	}
+	l.maskQuotes(r)
 }
 
-// maskQuotes gives each quote that a mapping reads its text without payloads. Most lines are quoted several times.
-func maskQuotes(r *model.Report, formats *parser.Described) {
+// maskQuotes gives each quote the masked text that only the parser can give. Most lines are quoted several times.
+func (l *Logs) maskQuotes(r *model.Report) {
 	masked := map[string]string{}
 	payload.EachQuote(r, func(q *model.Quote) {
 		if _, isKnown := masked[q.Text]; !isKnown {
-			masked[q.Text] = formats.MaskMapped(q.Text)
+			masked[q.Text] = l.MaskedQuote(q.Text)
 		}
 		q.Masked = masked[q.Text]
 	})

@@ -49,7 +49,7 @@ func (l *Logs) hasTimeline(group string) bool {
 
 // axisInput returns the input of a group's axis, without its lives. logged is its name in these logs.
 func (l *Logs) axisInput(g *model.Group, logged string, inputs []model.Input) chart.AxisInput {
-	in := chart.AxisInput{Input: chart.Input{Group: g}, Inputs: inputs, Text: l.Text, Mask: l.MaskMapped}
+	in := chart.AxisInput{Input: chart.Input{Group: g}, Inputs: inputs, Text: l.Text, Mask: l.MaskedQuote}
 	in.Histories, in.Sayings = hypotheses.GroupHistory(l.Timelines.Speakers(), logged, l.judgeOptions(Options{}))
 	return in
 }

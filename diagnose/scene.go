@@ -141,7 +141,7 @@ func (l *Logs) DescribeTerm(r *model.Report, lives []*timeline.Timeline, term mo
 func (l *Logs) DescribeLine(r *model.Report, line *Line, showsPayloads bool) *report.SceneView {
 	quote := func(at model.Position) model.Quote {
 		text := l.Text(at)
-		q := model.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskMapped(text), ShowsPayload: showsPayloads}
+		q := model.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskedQuote(text), ShowsPayload: showsPayloads}
 		if at == line.At {
 			q.Says = "this line"
 		}

@@ -316,7 +316,7 @@ type Quote struct {
 	// ShowsPayload is set if the outputs for people are to quote the line whole, with the contents of its entries.
 	ShowsPayload bool `json:"-"`
 
-	// Masked is Text without its payloads, for a line that only a mapping explains. Otherwise it is empty.
+	// Masked is Text without its payloads, if the line alone does not show what those are, as for a mapped line. Otherwise it is empty.
 	Masked string `json:"-"`
 }
 

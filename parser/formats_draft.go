@@ -18,7 +18,7 @@ import (
 
 // DraftMapping returns a format file with a mapping for the kinds of line in the logs. A kind that the guesser reads gets its
 // proposal as a rule, and any other a commented one. mask hides what must not be in the file. name appears in the first line.
-func (r *Result) DraftMapping(ctx context.Context, name string, mask func(line string) string) (string, error) {
+func (r *Result) DraftMapping(ctx context.Context, name string, mask func(LineSample) string) (string, error) {
 	table, _ := r.UnknownKinds(ctx)
 	if len(table.Kinds) == 0 {
 		return "", fmt.Errorf("known formats already cover all lines (hint: raftdiag formats LOG shows which)")
@@ -55,7 +55,7 @@ func listMeanings() string {
 type mappingDraft struct {
 	strings.Builder
 	read *Result
-	mask func(string) string
+	mask func(LineSample) string
 
 	proposed, others strings.Builder
 	patterns         []*pattern.Pattern // of the rules so far
@@ -85,7 +85,7 @@ const mostCommented = 40
 func (d *mappingDraft) addKind(k *kinds.Kind) {
 	hasRule := false
 	for _, s := range k.Samples {
-		text := d.mask(s.Text)
+		text := d.mask(s)
 		fits := func(p *pattern.Pattern) bool { return new(pattern.Finder).Find(p, []byte(s.Text)) }
 		if slices.ContainsFunc(d.patterns, fits) {
 			hasRule = true
@@ -105,7 +105,7 @@ func (d *mappingDraft) addKind(k *kinds.Kind) {
 		}
 	}
 
-	text := d.mask(k.Samples[0].Text)
+	text := d.mask(k.Samples[0])
 	if p := k.Pattern(text, nil); !hasRule && p != "" && d.commented < mostCommented {
 		d.commented++
 		fmt.Fprintf(&d.others, "\n%s    # - {is: ?, text: %s}\n", describeSample(k.Lines, text), quoteYAML(p))

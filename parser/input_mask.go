@@ -2,30 +2,45 @@ package parser
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
+	"sync"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/flat"
+	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 )
 
 // A Masker copies logs without the credentials and payloads that a quote of their lines would mask. The result is still a log.
+// Its methods other than Mask are safe for concurrent use.
 type Masker struct {
 	formats *Described
 	masked  map[string]string // by record
+
+	mu          sync.Mutex
+	parser      *reader           // made when it is first needed
+	matcher     *mapped.Matcher   // nil without a mapping
+	probed      map[string][]bool // see [payload.Mapped.Read]
+	probedBytes int
 }
 
 // NewMasker returns a Masker for logs that are read with f, which may be nil.
-func NewMasker(f *Described) *Masker { return &Masker{formats: f, masked: map[string]string{}} }
+func NewMasker(f *Described) *Masker {
+	m := &Masker{formats: f, masked: map[string]string{}, probed: map[string][]bool{}}
+	if rules := f.mappedRules(); rules != nil {
+		m.matcher = mapped.NewMatcher(rules)
+	}
+	return m
+}
 
 // Mask returns a masked copy of some lines of a log, as [Result.Raw] gives them.
 func (m *Masker) Mask(log []byte) []byte {
 	out := make([]byte, 0, len(log))
 	for len(log) > 0 {
-		whole := log[:measureRecord(log)]
+		whole := log[:m.MeasureRecord(log)]
 		record := bytes.TrimRight(whole, "\r\n")
 
 		masked, isKnown := m.masked[string(record)]
@@ -40,8 +55,15 @@ func (m *Masker) Mask(log []byte) []byte {
 	return out
 }
 
-// measureRecord returns the length of the first line, with those on which pino-pretty prints its fields.
-func measureRecord(log []byte) (length int) {
+// MeasureRecord returns the length of the first line, with those on which pino-pretty prints its fields or a mapped line goes on.
+func (m *Masker) MeasureRecord(log []byte) (length int) {
+	if _, first := lineAt(log); m.matcher != nil {
+		more, _ := flat.Continuation(log[first:], maxLine)
+		if more > 0 && m.IsListed(string(log[:first+more])) {
+			return first + more
+		}
+	}
+
 	for line := range bytes.Lines(log) {
 		if length > 0 && !bytes.HasPrefix(line, []byte(pinoIndent)) {
 			break
@@ -58,9 +80,13 @@ func measureRecord(log []byte) (length int) {
 
 // maskRecord undoes the encodings that [Result.Text] undoes, if they hide something to mask.
 func (m *Masker) maskRecord(raw []byte) string {
-	if flat, ok := m.formats.flattenOTLP(raw); ok {
-		if masked := m.maskText(string(flat)); masked != string(flat) {
-			return masked
+	if records := m.formats.flattenOTLP(raw); records != nil {
+		masked := make([]string, len(records))
+		for i, record := range records {
+			masked[i] = m.maskText(record)
+		}
+		if !slices.Equal(masked, records) {
+			return strings.Join(masked, "\n")
 		}
 		return secrets.Hide(string(raw)) // in the attributes that a quote leaves out
 	}
@@ -73,7 +99,7 @@ func (m *Masker) maskRecord(raw []byte) string {
 }
 
 func (m *Masker) maskText(text string) string {
-	withoutPayloads := cmp.Or(m.formats.MaskMapped(text), payload.Mask(text))
+	withoutPayloads := m.Line(text)
 	masked := secrets.Hide(withoutPayloads)
 	if masked == withoutPayloads || !strings.Contains(text, "{") {
 		return masked

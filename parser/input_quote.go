@@ -174,7 +174,7 @@ func (r *Result) Text(p model.Position) string {
 	if s.recordStats.Messages > 0 {
 		t = r.quoteRecord(c, s, line, raw)
 	} else {
-		t = sanitize(raw)
+		t = sanitize(r.Masker().shorten(raw, maxQuote))
 	}
 
 	t = c.withPanicMessage(s, line, t)

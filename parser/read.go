@@ -87,6 +87,9 @@ type Result struct {
 	formats  *Described
 	zeros    map[string]bool // name stems that are numbered from 0
 
+	masker     *Masker // see [Result.Masker]
+	maskerOnce sync.Once
+
 	hasServer   bool // some log proves to be that of a Raft server
 	hasExactLog bool // exact rules read the Raft lines of some source
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/flat"
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/kinds"
@@ -32,6 +33,9 @@ func Inspect(ctx context.Context, inputs []string, o Options) (*Result, error) {
 
 // Flatten returns a line as the patterns of a mapping see it.
 func Flatten(line string) string { return mapped.Flatten([]byte(line)) }
+
+// Continues reports whether a line may belong to the one above it, as the fields of a struct do.
+func Continues(line []byte) bool { return flat.Continues(line) }
 
 // WordsOf returns the words that decide the kind of a flat line, sorted.
 func WordsOf(line string) []string { return kinds.Words(line) }

@@ -128,6 +128,7 @@ func (r *Result) WholeMessage(p model.Position) string {
 	var exceptions []string
 	r.reread(s, first, func(line int64, raw []byte) bool {
 		if line == first {
+			raw = r.Masker().maskIfListed(raw) // its message alone would not show what it is
 			message = logtext.Essence(sanitizeUpTo(raw, len(raw)))
 			return true
 		}

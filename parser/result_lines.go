@@ -80,13 +80,21 @@ func (r *Result) EndOf(source string) model.Stamp {
 
 // Lines rereads the logs and calls each for every non-empty line: log by log, rotated files oldest first. The line is valid
 // only during the call. Lines stops when ctx is cancelled. If there is a Raft server, other containers are omitted.
-func (r *Result) Lines(ctx context.Context, each func(*Line)) {
+func (r *Result) Lines(ctx context.Context, each func(*Line)) { r.eachLine(ctx, nil, each) }
+
+// MaskedLines is [Result.Lines] with statements and mapped lines masked. Their parts alone would not show what they are.
+func (r *Result) MaskedLines(ctx context.Context, each func(*Line)) {
+	r.eachLine(ctx, r.Masker(), each)
+}
+
+func (r *Result) eachLine(ctx context.Context, masker *Masker, each func(*Line)) {
 	for _, st := range r.rewind() {
 		if st.sources = slices.DeleteFunc(st.sources, (*source).isBinary); len(st.sources) == 0 {
 			continue
 		}
 
 		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each, bystanders: map[string]bool{}, hasServer: r.hasServer}
+		l.masker = masker
 		l.line.Relevance = r.relevanceOf(st.sources[0])
 		if res := r.streams[st.sources[0]]; res != nil {
 			l.p.follow(res)
@@ -124,6 +132,7 @@ func (r *Result) rewind() []*stream {
 type lineReader struct {
 	p          *reader
 	each       func(*Line)
+	masker     *Masker // may be nil
 	calendar   stamp.Calendar
 	time       model.Stamp // of the newest line that was passed on
 	undated    []*Line     // wait for the calendar; nil for a line that is left out
@@ -152,12 +161,26 @@ func (l *lineReader) readBlock(b *block) {
 			whole, lines, taken := p.joinRecord(text, rest)
 			text, rest, l.number = whole, rest[taken:], l.number+lines
 		}
-		l.readLine(text, first)
+		if l.masker != nil && p.mapper != nil {
+			record, taken, lines := joinContinuation(new([]byte), text, rest)
+			if lines > 0 && l.masker.IsListed(string(record)) {
+				text, rest, l.number = bytes.Join(bytes.Fields(record), []byte(" ")), rest[taken:], l.number+lines
+			}
+		}
+
+		l.readLine(l.mask(text), first)
 		for _, stray := range p.strayLines {
-			l.readLine(stray.text, first+stray.line)
+			l.readLine(l.mask(stray.text), first+stray.line)
 		}
 		p.strayLines = p.strayLines[:0]
 	}
+}
+
+func (l *lineReader) mask(text []byte) []byte {
+	if l.masker == nil {
+		return text
+	}
+	return l.masker.maskIfListed(text)
 }
 
 func (l *lineReader) readLine(text []byte, number int64) {

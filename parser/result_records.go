@@ -8,6 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/flat"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -134,39 +136,59 @@ func (s *source) mappingHint() string {
 // quoteRecord returns a line of a structured log with all its fields, which are the evidence.
 func (r *Result) quoteRecord(c *cursor, s *source, line int64, raw []byte) string {
 	const limit = 3 * maxQuote
-	switch flat, isOTLP := r.formats.flattenOTLP(raw); {
-	case isOTLP:
-		raw = flat
-	case isPinoHead(raw):
-		raw = bytes.Clone(raw)
-		for line++; line <= s.lines && len(raw) < limit; line++ {
-			next, err := c.seek(s, line)
-			if err != nil || !ascii.HasPrefix(next, pinoIndent) {
-				break
-			}
-			raw = append(append(raw, ' '), bytes.TrimSpace(next)...)
+	records := r.formats.flattenOTLP(raw)
+	switch {
+	case len(records) == 1:
+		raw = []byte(records[0])
+	case len(records) > 1: // a batch, whose records could not be told apart after a cut
+		raw = nil
+		for i := 0; i < len(records) && len(raw) <= limit; i++ {
+			raw = append(raw, r.Mask(records[i])+" "...)
 		}
+	case isPinoHead(raw):
+		raw = joinBelow(c, s, line, raw, func(next []byte) bool { return ascii.HasPrefix(next, pinoIndent) })
+	case r.formats.mappedRules() != nil && opensStruct(raw):
+		raw = joinBelow(c, s, line, raw, flat.Continues)
 	}
-	return sanitizeUpTo(raw, limit)
+	return sanitizeUpTo(r.Masker().shorten(raw, limit), limit)
 }
 
-// flattenOTLP returns a line with one record of OpenTelemetry as key=value, since most of it is markup. f may be nil.
-func (f *Described) flattenOTLP(raw []byte) (flat []byte, ok bool) {
+// opensStruct reports whether a line ends as the first one of a struct does that is printed on several.
+func opensStruct(line []byte) bool {
+	line = bytes.TrimSpace(line)
+	return len(line) > 0 && strings.IndexByte("{[(,:", line[len(line)-1]) >= 0
+}
+
+// joinBelow returns a line with the following ones that continue it.
+func joinBelow(c *cursor, s *source, line int64, raw []byte, continues func(next []byte) bool) []byte {
+	raw = bytes.Clone(bytes.TrimRight(raw, "\r\n"))
+	for line++; line <= s.lines && len(raw) < maxLine; line++ {
+		next, err := c.seek(s, line)
+		if err != nil || !continues(next) {
+			break
+		}
+		raw = append(append(raw, ' '), bytes.TrimSpace(next)...)
+	}
+	return raw
+}
+
+// flattenOTLP returns the records in a line of OpenTelemetry as key=value, since most of it is markup. It returns nil for any other
+// line. f may be nil.
+func (f *Described) flattenOTLP(raw []byte) (records []string) {
 	if !ascii.HasPrefix(raw, `{"resourceLogs"`) {
-		return nil, false
+		return nil
 	}
 
 	p := f.reader()
-	rec := p.openRecord(raw)
-	if len(p.envelopes.Waiting) > 0 {
-		return nil, false
+	first := *p.openRecord(raw)
+	for _, rec := range append([]envelope.Record{first}, p.envelopes.Waiting...) {
+		line := fmt.Appendf(nil, "%s %s", rec.Time, rec.Msg)
+		for _, field := range rec.Fields {
+			line = fmt.Appendf(line, " %s=%.256s", field.Key, field.Value)
+		}
+		records = append(records, string(line))
 	}
-
-	flat = fmt.Appendf(nil, "%s %s", rec.Time, rec.Msg)
-	for _, field := range rec.Fields {
-		flat = fmt.Appendf(flat, " %s=%.256s", field.Key, field.Value)
-	}
-	return flat, true
+	return records
 }
 
 // maxFreeformExamples limits the examples in freeformNote.

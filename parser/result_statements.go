@@ -339,5 +339,7 @@ func (r *Result) rawLine(s *source, line int64) string {
 		c.close()
 		return ""
 	}
+
+	raw = r.Masker().shorten(raw, longestSample)
 	return string(bytes.ToValidUTF8(bytes.TrimSpace(raw[:min(len(raw), longestSample)]), nil))
 }

@@ -1,7 +1,7 @@
 package report
 
 import (
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/redact"
 )

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/internal/command/assistant"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
@@ -21,6 +22,7 @@ import (
 
 func newFormats() *cobra.Command {
 	var files []string
+	var showsPayloads bool
 	cmd := &cobra.Command{
 		Use:   "formats [FILE...]",
 		Short: "List the log formats, or check how much of a log is recognised",
@@ -58,11 +60,13 @@ built-in pack of the same name.`,
 			if args, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			return coverage(cmd.Context(), args, parser.Options{Stdin: cmd.InOrStdin(), Formats: described}, out, cmd.ErrOrStderr())
+			o := parser.Options{Stdin: cmd.InOrStdin(), Formats: described}
+			return coverage(cmd.Context(), args, o, showsPayloads, out, cmd.ErrOrStderr())
 		},
 	}
 
 	formatFileFlag(cmd, &files)
+	payloadsFlag(cmd, &showsPayloads)
 	cmd.AddCommand(newFormatsTest(), newFormatsShow(), newFormatsLearn(),
 		newFormatsWords("signs", "List the meanings that a rule can assign to a server's log line", (*page).signs),
 		newFormatsWords("kinds", "List the event kinds and the placeholders that their rules accept", (*page).kinds))
@@ -270,7 +274,7 @@ func (p *page) formats(list []parser.Format) {
 }
 
 // coverage writes how much of each input is recognised.
-func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, stderr io.Writer) error {
+func coverage(ctx context.Context, inputs []string, o parser.Options, showsPayloads bool, stdout, stderr io.Writer) error {
 	m := newMeter(stderr, false)
 	o.Progress = m.progress()
 	logs, err := parser.Inspect(ctx, inputs, o)
@@ -293,8 +297,13 @@ func coverage(ctx context.Context, inputs []string, o parser.Options, stdout, st
 	}
 
 	if table, details := logs.UnknownKinds(ctx); len(table.Kinds) > 0 {
+		mask := assistant.MaskForUser(logs)
+		if showsPayloads {
+			mask = assistant.Unmasked
+		}
+
 		statements, reading := parser.TableOf(list)
-		p.kindTable(table, details)
+		p.kindTable(table, details, mask)
 		p.readingAdvice(statements, reading, known)
 	}
 

@@ -18,7 +18,7 @@ import (
 const unreadKindsShown = 30
 
 // kindTable prints the kinds of line that no built-in rule reads, for all logs together. details has further rows for some labels.
-func (p *page) kindTable(t *parser.KindTable, details map[string][]string) {
+func (p *page) kindTable(t *parser.KindTable, details map[string][]string, mask assistant.Mask) {
 	p.line("")
 	p.hanging("", "", report.Safe("Kinds of line without a built-in rule, with their counts in ["+strings.Join(t.Logs, " ")+"]:"))
 	unread := 0
@@ -27,7 +27,7 @@ func (p *page) kindTable(t *parser.KindTable, details map[string][]string) {
 			unread++
 		}
 		if k.Label != "" || unread <= unreadKindsShown {
-			p.kind(k, details[k.Label])
+			p.kind(k, details[k.Label], mask)
 		}
 	}
 
@@ -39,7 +39,7 @@ func (p *page) kindTable(t *parser.KindTable, details map[string][]string) {
 	}
 }
 
-func (p *page) kind(k *parser.LineKind, details []string) {
+func (p *page) kind(k *parser.LineKind, details []string, mask assistant.Mask) {
 	const indent, sampleRows = "            ", 3
 	row := func(text string) {
 		limit := sampleRows * (cmp.Or(p.width, 100) - len(indent) - 2)
@@ -49,9 +49,9 @@ func (p *page) kind(k *parser.LineKind, details []string) {
 	p.hanging(fmt.Sprintf("%9d × ", k.Lines), indent, report.Safe(fmt.Sprintf("%v %s", k.ByLog, cmp.Or(k.Label, "not read"))))
 	for i, s := range k.Samples {
 		if i == 0 {
-			row(fmt.Sprintf("%s  %s", s.At, assistant.Mask(s.Text)))
+			row(fmt.Sprintf("%s  %s", s.At, mask(s)))
 		} else {
-			row(fmt.Sprintf("%d like: %s", s.Lines, assistant.Mask(s.Text)))
+			row(fmt.Sprintf("%d like: %s", s.Lines, mask(s)))
 		}
 	}
 	for _, detail := range details {

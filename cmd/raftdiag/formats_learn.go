@@ -23,6 +23,7 @@ import (
 type learnFlags struct {
 	name, with      string
 	mapping, prompt bool
+	showsPayloads   bool
 	timeout         time.Duration
 }
 
@@ -37,11 +38,12 @@ A mapping says exactly what each kind of line means, in any wording. Edit the
 draft, and check it with raftdiag check --format-file.
 
 --prompt prints an instruction and the kinds of line, in at most 16 KB, for a
-language model. Payloads and recognised secrets are masked, and all else in the
-samples is not: read it before you send it. --with gives that prompt to COMMAND
-on standard input, checks the reply, returns the findings at most twice, and
-prints the mapping. Run the assistant without tools, since anybody may have
-written to a log. raftdiag itself opens no connection.`,
+language model. Payloads, recognised secrets and values under unknown keys are
+masked, apart from flags, small numbers and addresses. Words without a key are
+not: read it before you send it. --with gives that prompt to COMMAND on standard
+input, checks the reply, returns the findings at most twice, and prints the
+mapping. Run the assistant without tools, since anybody may have written to a
+log. raftdiag itself opens no connection.`,
 		Example: `  raftdiag formats learn --mapping logs/ > my.yaml
   raftdiag formats learn --prompt logs/ | less
   raftdiag formats learn --with 'my-assistant --no-tools' logs/ > my.yaml
@@ -55,6 +57,7 @@ written to a log. raftdiag itself opens no connection.`,
 	cmd.Flags().BoolVar(&f.prompt, "prompt", false, "print the prompt from which a language model writes a mapping")
 	cmd.Flags().StringVar(&f.with, "with", "", "have the shell `COMMAND` answer that prompt, and print the checked mapping")
 	cmd.Flags().DurationVar(&f.timeout, "timeout", 5*time.Minute, "the `DURATION` that --with waits for each reply")
+	payloadsFlag(cmd, &f.showsPayloads)
 	return cmd
 }
 
@@ -107,11 +110,18 @@ func describeKinds(cmd *cobra.Command, inputs []string, f learnFlags) (text stri
 	defer logs.Close()
 
 	isDraft := !f.prompt && f.with == ""
+	mask := assistant.MaskForAssistant(logs)
+	if f.showsPayloads {
+		mask = assistant.Unmasked
+	} else if isDraft {
+		mask = assistant.MaskForUser(logs)
+	}
+
 	if err = errors.Join(logs.Unreadable()...); err == nil && isDraft {
-		text, err = logs.DraftMapping(cmd.Context(), report.Safe(f.name), assistant.Mask)
+		text, err = logs.DraftMapping(cmd.Context(), report.Safe(f.name), mask)
 	} else if err == nil {
 		table := logs.Kinds(cmd.Context())
-		if text = assistant.Prompt(table); len(table.Kinds) == 0 {
+		if text = assistant.Prompt(table, mask); len(table.Kinds) == 0 {
 			err = errors.New("the logs are empty")
 		}
 	}
@@ -139,7 +149,7 @@ func learnWith(cmd *cobra.Command, inputs []string, f learnFlags) (string, error
 	}
 
 	progress := func(text string) { fmt.Fprintln(cmd.ErrOrStderr(), "raftdiag:", report.Safe(text)) }
-	session := assistant.Session{Inputs: inputs, Prompt: prompt, Progress: progress,
+	session := assistant.Session{Inputs: inputs, Prompt: prompt, Progress: progress, ShowsPayloads: f.showsPayloads,
 		Ask: assistant.Command{Text: f.with, Timeout: f.timeout, Stderr: cmd.ErrOrStderr()}.Ask}
 
 	file, result, err := session.Run(cmd.Context())

@@ -46,7 +46,7 @@ type searchedCommand struct {
 // searchedCommands has every command, in an order in which each finds its inputs.
 var searchedCommands = []searchedCommand{
 	{name: "analyze", formats: reportFormats + exportFormats, search: searchEvidence,
-		lines: []string{"logs EACH", "logs --full", "logs --group none", "- --keep-input out/kept.log"}},
+		lines: []string{"logs EACH", "logs --full", "logs --redact -o html=out/redacted.html", "logs --group none", "- --keep-input out/kept.log"}},
 	{name: "run", formats: reportFormats, search: searchTestRun, lines: []string{"--full --logs logs/app.log EACH -- false"}},
 	{name: "stress", formats: reportFormats + exportFormats, search: searchStress},
 	{name: "watch", formats: "text json", search: searchServer, lines: []string{"--plain -", "-o json --exec cat -"}},
@@ -83,21 +83,28 @@ func TestSecretsStayOut(t *testing.T) {
 	for i, in := range sweep.Every(len(inputs), inputs) {
 		t.Run(in.name, func(t *testing.T) {
 			t.Parallel()
-			f := &plantedFolder{plantedInput: in, dir: in.write(t), isFirst: i == 0}
-			for _, c := range searchedCommands {
-				for n, line := range c.lines {
-					f.run(t, c.name+" "+strings.Replace(line, "EACH", c.toFiles(n), 1))
-				}
-				if c.search != nil {
-					c.search(t, f)
-				}
-			}
-			if f.isFirst {
-				searchAction(t, f)
-			}
-			searchFiles(t, filepath.Join(f.dir, "out"))
+			searchAll(t, &plantedFolder{plantedInput: in, dir: in.write(t), isFirst: i == 0})
 		})
 	}
+}
+
+// searchAll searches all outputs of all commands.
+func searchAll(t *testing.T, f *plantedFolder) {
+	for _, c := range searchedCommands {
+		for n, line := range c.lines {
+			if f.needsMapping && strings.HasPrefix(line, "learn") {
+				continue
+			}
+			f.run(t, c.name+" "+strings.Replace(line, "EACH", c.toFiles(n), 1))
+		}
+		if c.search != nil {
+			c.search(t, f)
+		}
+	}
+	if f.isFirst {
+		searchAction(t, f)
+	}
+	searchFiles(t, filepath.Join(f.dir, "out"))
 }
 
 // A new command or format has to be listed in searchedCommands.
@@ -142,6 +149,8 @@ type plantedFolder struct {
 	plantedInput
 	dir     string
 	isFirst bool // commands that start processes, and then call analyze, need only one input
+
+	needsMapping bool // without one, as in formats learn, nothing shows which parts of its lines are data
 }
 
 // run searches the standard output and error of a command.
@@ -341,7 +350,7 @@ func searchMistakes(t *testing.T, f *plantedFolder) {
 		}
 		return strings.Replace(line, "sending message", "received message", 1)
 	})
-	if mistaken.log == f.log {
+	if mistaken.log == f.log || f.flags != nil {
 		return
 	}
 
@@ -361,6 +370,9 @@ func searchTools(t *testing.T, f *plantedFolder) {
 		checkMasked(t, "the tool "+tool, call(tool, nil))
 	}
 	checkMasked(t, "the tool lines", call("lines", map[string]any{"pattern": "propos|EntryNormal|[Dd]ata|error"}))
+	if reply := call("lines", map[string]any{"pattern": "zebra|quokka|4111111"}); strings.Contains(reply, "matching lines") {
+		t.Errorf("a pattern finds what is masked: %s", reply)
+	}
 	checkMasked(t, "the tool timeline with a line", call("timeline", map[string]any{"line": f.findFirstSecret()}))
 }
 

@@ -4,7 +4,6 @@
 //	limit              the error for input that is too large to judge
 //	majority           quorum arithmetic
 //	overwrite          the check that no output replaces an input
-//	privacy/payload    masks the contents of entries in a quoted line
 //	privacy/secrets    the one list of the credentials and host names to remove from logs
 //	process/abort      ends the program after a fatal interrupt or a panic, and removes its temporary files
 //	process/exit       the exit codes

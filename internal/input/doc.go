@@ -8,6 +8,7 @@
 //	journal         the record of a run of raftdiag stress
 //	journal/linear  the check of linearizability
 //	logtext         makes a line safe for a terminal, and finds its message
+//	payload         masks users' data in a quoted line
 //	stacks          explains a failed Go test by its panic, race or hang
 //	testfail        classifies the failure messages of tests
 //	testrecord      the line that ends a trace, with the test's name and outcome

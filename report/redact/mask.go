@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"reflect"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 	"github.com/raftdiag/raftdiag/model"
 )
 

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 	"github.com/raftdiag/raftdiag/model"
 )
 

@@ -48,7 +48,8 @@ type ownOutput struct {
 	lines          int64
 }
 
-func readOwnOutput(o Output) (out ownOutput) {
+func readOwnOutput(o Output, formats *parser.Described) (out ownOutput) {
+	masker := parser.NewMasker(formats)
 	lines := bufio.NewScanner(io.NewSectionReader(o.Text, 0, o.Text.Size()))
 	lines.Buffer(nil, intake.MaxLine)
 	read := func() string {
@@ -70,6 +71,10 @@ func readOwnOutput(o Output) (out ownOutput) {
 		case errorWord.MatchString(q.Text) && !notOwnError.MatchString(q.Text):
 			if len(out.errors) == mostErrorLines {
 				out.errors = slices.Delete(out.errors, 0, mostErrorLines/2)
+			}
+			if whole := lines.Text(); masker.IsListed(whole) { // after the cut, it may no longer show what it is
+				masked := ansi.Strip(masker.Line(whole))
+				q.Masked = strings.ToValidUTF8(masked[:min(len(masked), longestError)], "")
 			}
 			out.errors = append(out.errors, q)
 		}
@@ -199,7 +204,7 @@ func (q Query) quoteOwnErrors(r *model.Report) {
 // readOwnOutputs reads the output of the traced program: that of run or of the test, or else the inputs that are no traces.
 func (q Query) readOwnOutputs(r *model.Report) (outputs []ownOutput) {
 	if q.Output.Text != nil {
-		return []ownOutput{readOwnOutput(q.Output)}
+		return []ownOutput{readOwnOutput(q.Output, q.Formats)}
 	}
 
 	names := []string{q.TestOutput}
@@ -211,7 +216,7 @@ func (q Query) readOwnOutputs(r *model.Report) (outputs []ownOutput) {
 	}
 	for _, name := range names {
 		if text, release, err := spool.OpenUnpacked(name); err == nil {
-			outputs = append(outputs, readOwnOutput(Output{name, text}))
+			outputs = append(outputs, readOwnOutput(Output{name, text}, q.Formats))
 			release()
 		}
 	}

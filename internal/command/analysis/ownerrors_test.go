@@ -14,7 +14,7 @@ import (
 )
 
 func outputOf(text string) ownOutput {
-	return readOwnOutput(Output{"output", io.NewSectionReader(strings.NewReader(text), 0, int64(len(text)))})
+	return readOwnOutput(Output{"output", io.NewSectionReader(strings.NewReader(text), 0, int64(len(text)))}, nil)
 }
 
 func TestOwnPanics(t *testing.T) {

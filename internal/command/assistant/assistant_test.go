@@ -34,7 +34,7 @@ func promptFor(t *testing.T, inputs []string) string {
 		t.Fatal(err)
 	}
 	defer logs.Close()
-	return Prompt(logs.Kinds(t.Context()))
+	return Prompt(logs.Kinds(t.Context()), MaskForAssistant(logs))
 }
 
 func TestPromptHasALimit(t *testing.T) {

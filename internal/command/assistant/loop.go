@@ -23,6 +23,8 @@ type Session struct {
 	Inputs []string // they are read once for each reply, so none may be a pipe
 	Prompt string
 
+	ShowsPayloads bool // in the lines that the findings quote
+
 	Ask      func(ctx context.Context, prompt string) (reply string, err error)
 	Progress func(text string) // gets a sentence for each step
 }
@@ -88,7 +90,7 @@ func (s *Session) check(ctx context.Context, reply string) (*attempt, error) {
 		return a, nil
 	}
 
-	var events logcheck.Collector
+	events := logcheck.Collector{ShowsPayloads: s.ShowsPayloads}
 	logs, err := events.Read(ctx, s.Inputs, diagnose.Options{Formats: formats})
 	if err != nil {
 		return nil, err
@@ -96,6 +98,12 @@ func (s *Session) check(ctx context.Context, reply string) (*attempt, error) {
 	defer logs.Close()
 
 	a.result = events.Check(logs.Result)
+	if s.ShowsPayloads {
+		a.result.Redact(func(text string) string { return text }, baseName)
+		return a, nil
+	}
+
+	a.result.MaskUnknown()
 	a.result.Redact(secrets.MaskCredentials, baseName)
 	return a, nil
 }

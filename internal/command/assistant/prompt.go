@@ -13,7 +13,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
@@ -28,13 +27,27 @@ var Instruction string
 // maxPrompt is the most bytes of a prompt, for logs of any size.
 const maxPrompt = 16_000
 
-// Mask hides the payloads and the recognised secrets of a flat line, and keeps its structure.
-func Mask(line string) string { return secrets.MaskCredentials(payload.MaskSample(line)) }
+// A Mask returns a sample as it may be shown.
+type Mask func(parser.LineSample) string
 
-// Prompt returns the instruction and the table.
-func Prompt(t *parser.KindTable) string {
-	return Instruction + "\n" + Table(t, func(text string) string { return text })
+// MaskForUser hides the payloads and the recognised secrets in the samples of some logs, and keeps their structure.
+func MaskForUser(logs *parser.Result) Mask {
+	return func(s parser.LineSample) string { return secrets.MaskCredentials(logs.MaskFlat(s.At, s.Text)) }
 }
+
+// MaskForAssistant also hides the values under unknown keys, since the samples leave the machine.
+func MaskForAssistant(logs *parser.Result) Mask {
+	return func(s parser.LineSample) string {
+		masked := MaskForUser(logs)(s)
+		if logs.Masker().IsListed(s.Text) {
+			return masked
+		}
+		return parser.MaskUnknown(masked)
+	}
+}
+
+// Unmasked is the Mask of --payloads.
+func Unmasked(s parser.LineSample) string { return s.Text }
 
 // A layout says how much of each kind is shown.
 type layout struct{ samples, width int }
@@ -42,9 +55,9 @@ type layout struct{ samples, width int }
 // layouts are tried in turn, until all kinds fit. With the last, the least telling kinds are left out.
 var layouts = []layout{{3, 600}, {2, 500}, {2, 400}}
 
-// Table returns the part of a prompt that follows the instruction. hide replaces further names in a text that is masked.
-func Table(t *parser.KindTable, hide func(string) string) string {
-	w := &tableWriter{hide: hide, shown: map[string]string{}}
+// Prompt returns the instruction and the table.
+func Prompt(t *parser.KindTable, mask Mask) string {
+	w := &tableWriter{mask: mask, shown: map[string]string{}}
 	head := fmt.Sprintf("[lines in %s] a sample; indented: its variants, with their counts.\n", w.nameLogs(t.Logs))
 	write := w.describeWrite(t.Write)
 
@@ -61,21 +74,23 @@ func Table(t *parser.KindTable, hide func(string) string) string {
 	if n := len(t.Kinds) - len(rows); n > 0 {
 		rows = append(rows, fmt.Sprintf("(%s left out)\n", phrase.CountOf(n, "less telling kind")))
 	}
-	return head + strings.Join(rows, "") + write
+	return Instruction + "\n" + head + strings.Join(rows, "") + write
 }
 
 type tableWriter struct {
-	hide  func(string) string
+	mask  Mask
 	shown map[string]string // a cache, since masking is slow
 }
 
 // show returns a line as it may leave the machine.
-func (w *tableWriter) show(line string) string {
-	if _, ok := w.shown[line]; !ok {
-		w.shown[line] = report.Safe(w.hide(Mask(line)))
+func (w *tableWriter) show(s parser.LineSample) string {
+	if _, ok := w.shown[s.Text]; !ok {
+		w.shown[s.Text] = report.Safe(w.mask(s))
 	}
-	return w.shown[line]
+	return w.shown[s.Text]
 }
+
+func showName(file string) string { return report.Safe(secrets.MaskCredentials(file)) }
 
 // nameLogs lists the names of the files, with their folders if those tell them apart.
 func (w *tableWriter) nameLogs(paths []string) string {
@@ -86,7 +101,7 @@ func (w *tableWriter) nameLogs(paths []string) string {
 		if slices.ContainsFunc(paths, func(other string) bool { return other != path && filepath.Base(other) == name }) {
 			name = filepath.Base(filepath.Dir(path)) + "/" + name
 		}
-		names = append(names, cut(w.show(name), longest))
+		names = append(names, cut(showName(name), longest))
 	}
 	return strings.Join(names, " ")
 }
@@ -105,10 +120,10 @@ func (w *tableWriter) fill(kinds []*parser.LineKind, l layout, room int) (rows [
 }
 
 func (w *tableWriter) describeKind(k *parser.LineKind, l layout) string {
-	first := w.show(k.Samples[0].Text)
+	first := w.show(k.Samples[0])
 	row := fmt.Sprintf("%v %s\n", k.ByLog, cut(first, l.width))
 	for _, s := range k.Samples[1:min(len(k.Samples), l.samples)] {
-		row += fmt.Sprintf("   (%d) %s\n", s.Lines, cut(withoutSharedStart(w.show(s.Text), first), l.width*2/3))
+		row += fmt.Sprintf("   (%d) %s\n", s.Lines, cut(withoutSharedStart(w.show(s), first), l.width*2/3))
 	}
 
 	// A mapping must also fit the lines that no sample shows.
@@ -138,8 +153,8 @@ func (w *tableWriter) describeWrite(lines []parser.LineSample) string {
 
 	text := "\nThe first line of each kind from what looks like one write to the next, in the order of time:\n"
 	for _, s := range lines {
-		name := cut(w.show(filepath.Base(s.At.Source)), 24) + ": "
-		text += name + cut(withoutTime(w.show(s.Text)), room/len(lines)-len(name)-len("…\n")) + "\n"
+		name := cut(showName(filepath.Base(s.At.Source)), 24) + ": "
+		text += name + cut(withoutTime(w.show(s)), room/len(lines)-len(name)-len("…\n")) + "\n"
 	}
 	return text
 }

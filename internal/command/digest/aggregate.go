@@ -48,7 +48,7 @@ type aggregator struct {
 	offsets       map[string]model.Stamp // by source; see findClockOffsets
 	redactor      *redact.Redactor       // may be nil
 	showsPayloads bool
-	formats       *parser.Described // may be nil
+	masker        *parser.Masker
 
 	nodes    []*node
 	kinds    []*kind

@@ -68,7 +68,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	}
 
 	f := newAggregator(o.Group)
-	f.showsPayloads, f.formats = o.ShowPayloads, o.Formats
+	f.showsPayloads = o.ShowPayloads
 	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
 		return "", err
 	}
@@ -101,7 +101,12 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 		return "", err
 	}
 
-	logs.Lines(ctx, f.addLine)
+	f.masker = logs.Masker()
+	if o.ShowPayloads {
+		logs.Lines(ctx, f.addLine)
+	} else {
+		logs.MaskedLines(ctx, f.addLine)
+	}
 	f.flush()
 	unread := logs.Unreadable()
 	switch {

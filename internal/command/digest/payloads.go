@@ -1,14 +1,14 @@
 package digest
 
 import (
-	"cmp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 )
 
-// Like redaction, masking is too slow for every line, so it rewrites only what the page shows.
+// Statements and mapped lines arrive without their other fields. The rest of masking is too slow for every line, so it rewrites only
+// what the page shows.
 
 // quote returns a line as the page shows it.
 func (p *page) quote(text string) string { return p.redactText(p.mask(text)) }
@@ -17,7 +17,7 @@ func (p *page) mask(text string) string {
 	if p.showsPayloads {
 		return text
 	}
-	return secrets.Hide(cmp.Or(p.formats.MaskMapped(text), payload.Mask(text)))
+	return secrets.Hide(p.masker.Line(text))
 }
 
 // showValue returns a value of slot i as the page shows it. Only the words around it identify a payload, so it is put into the

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 	"github.com/raftdiag/raftdiag/model"
 )
 

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
@@ -247,7 +246,7 @@ func (in *logs) quote(positions ...model.Position) []Quote {
 		case !at.IsZero():
 			text := in.read.Text(at)
 			if !in.showsPayloads {
-				text = cmp.Or(in.read.MaskMapped(text), payload.Mask(text))
+				text = in.read.Mask(text)
 			}
 			quotes = append(quotes, Quote{Source: at.Source, Line: at.Line, Text: text})
 		}

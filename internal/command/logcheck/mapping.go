@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -45,13 +44,13 @@ func (in *logs) quoteFlat(lines ...parser.MappedLine) (quotes []Quote) {
 	for _, l := range lines {
 		text := l.Text
 		if !in.showsPayloads {
-			text = payload.MaskSample(text)
+			text = in.read.MaskFlat(l.At, text)
 		}
 		if runes := []rune(text); len(runes) > longest {
 			text = string(runes[:longest]) + "…"
 		}
 		if !l.At.IsZero() {
-			quotes = append(quotes, Quote{Source: l.At.Source, Line: l.At.Line, Text: text, isFlat: true})
+			quotes = append(quotes, Quote{Source: l.At.Source, Line: l.At.Line, Text: text, isFlat: true, isListed: in.read.Masker().IsListed(l.Text)})
 		}
 	}
 	return quotes

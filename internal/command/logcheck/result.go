@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser"
 )
 
 // A Result is what raftdiag check found. Its texts quote logs, and are not sanitised.
@@ -79,7 +80,8 @@ type Quote struct {
 	Line   int64  `json:"line"`
 	Text   string `json:"text"`
 
-	isFlat bool // it is shown whole, as the patterns of a mapping see it
+	isFlat   bool // it is shown whole, as the patterns of a mapping see it
+	isListed bool // see [parser.Masker.IsListed]
 }
 
 // Missing is the most useful statement that the logs lack.
@@ -91,6 +93,15 @@ type Missing struct {
 	Language  string `json:"language"`
 	Guide     string `json:"guide"` // the topic of raftdiag explain logging
 	Code      string `json:"code"`
+}
+
+// MaskUnknown masks the values under unknown keys in the lines that no rule reads, for a result that leaves the machine.
+func (r *Result) MaskUnknown() {
+	for _, q := range r.quotes() {
+		if !q.isListed {
+			q.Text = parser.MaskUnknown(q.Text)
+		}
+	}
 }
 
 // Redact replaces each text that may have a name from the logs by the result of text, and each file name by that of file.

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
@@ -38,6 +37,7 @@ type Bug struct {
 
 // An Index holds the rules of all packs, with their samples.
 type Index struct {
+	masker  *parser.Masker
 	formats *parser.Described
 	packs   systems.Set
 	rules   []rule
@@ -79,7 +79,7 @@ func NewIndex(formats *parser.Described) (*Index, error) {
 // NewMessageIndex returns an index that serves only [Index.FindMessages] and [Index.Messages]. It omits the rules, whose
 // decoding takes most of the time of [NewIndex].
 func NewMessageIndex(formats *parser.Described) (*Index, error) {
-	x := &Index{formats: formats, packs: formats.Packs()}
+	x := &Index{formats: formats, masker: parser.NewMasker(formats), packs: formats.Packs()}
 	for _, pack := range x.packs.All() {
 		messages, err := pack.Messages()
 		if err != nil {
@@ -180,7 +180,7 @@ func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 
 	own := rule{Rule: cmp.Or(reading.Rule, &systems.Rule{}), pack: x.packs.Find(model.UnknownSystem), dialect: reading.Dialect}
 	e := x.explainEvent(own, &reading.Event, line)
-	e.Text = cmp.Or(e.Text, x.formats.ReadMessage(payload.Mask(line)))
+	e.Text = cmp.Or(e.Text, x.formats.ReadMessage(x.masker.Line(line)))
 	if reading.Event.Kind == model.Panicked {
 		e.Dialect = "a panic"
 	}

@@ -18,7 +18,7 @@ func (s *Server) check(ctx context.Context, in selection) (string, error) {
 	}
 	defer r.Close()
 
-	events := logcheck.Collector{Diagnoses: true, Selects: func(e *model.Event) bool {
+	events := logcheck.Collector{Diagnoses: true, ShowsPayloads: s.options.ShowPayloads, Selects: func(e *model.Event) bool {
 		return !r.isOutside(e.Time, e.Time) && (r.group == "" || e.Group == r.group)
 	}}
 	logs, err := events.Read(ctx, nil, diagnose.Options{Held: r.held, Formats: r.formats})

@@ -60,8 +60,8 @@ type matches struct {
 	rowList
 }
 
-// lines replies with the lines that fit all arguments. If the server redacts, the pattern is
-// matched against the rewritten line, so that it cannot test for a real name.
+// lines replies with the lines that fit all arguments. The pattern must match a line as it is shown, so that it cannot test for a
+// real name or a secret.
 func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 	if cmp.Or(in.Place, in.Pattern, in.Since, in.Until) == "" {
 		return "", errors.New("no lines selected (hint: set place, pattern, since or until)")
@@ -104,19 +104,23 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 	var failures []string
 	for _, source := range sources {
 		m := &matches{file: s.hideFile(source)}
-		err := r.Raw(source, func(number int64, raw []byte) bool {
-			if number >= at.from && number <= at.to && isSelected(source, number) {
-				if line := s.rename(strings.TrimRight(string(raw), "\r\n")); pattern.MatchString(line) {
-					m.add(fmt.Sprintf("%d: %s", number, line))
-				}
+		err := eachRecord(r, source, func(first, last int64, record string) bool {
+			if last < at.from || first > at.to || !isSelected(source, first) || !pattern.MatchString(s.rename(record)) {
+				return last < at.to && ctx.Err() == nil
 			}
-			return number < at.to && ctx.Err() == nil
+
+			// Otherwise the count of matches would reveal what the mask hides, letter by letter.
+			if in.Pattern == "" || pattern.MatchString(s.rename(s.mask(r.Result, record))) {
+				m.add(fmt.Sprintf("%d: %s", first, record))
+			}
+			return last < at.to && ctx.Err() == nil
 		})
 
-		// Masking is too slow for every match, and must see a line before it is cut.
+		// Masking is too slow for every line, and must see a line before it is renamed and cut.
 		for i, row := range m.rows {
-			number, line, _ := strings.Cut(row, ": ")
-			m.rows[i] = number + ": " + report.Safe(cutMiddle(s.mask(r.Result, line), limit))
+			number, record, _ := strings.Cut(row, ": ")
+			line := strings.ReplaceAll(s.rename(s.mask(r.Result, record)), "\n", " ")
+			m.rows[i] = number + ": " + report.Safe(cutMiddle(line, limit))
 		}
 
 		if err != nil {
@@ -129,6 +133,43 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 
 	unread := fitRows(failures, 500, "more files could not be read")
 	return unread + writeMatches(found, linesBudget-len(unread)), nil
+}
+
+// eachRecord calls each for every line of a log, until it returns false. The indented lines below a statement or a mapped line are
+// passed with it, since they have its fields.
+func eachRecord(r *reading, source string, each func(first, last int64, record string) bool) error {
+	const mostLines = 1000
+	var lines []string
+	var first int64
+
+	flush := func() bool {
+		defer func() { lines = lines[:0] }()
+		if record := strings.Join(lines, "\n"); len(lines) > 1 && r.Masker().MeasureRecord([]byte(record)) == len(record) {
+			return each(first, first+int64(len(lines))-1, record)
+		}
+
+		for i, line := range lines {
+			if number := first + int64(i); !each(number, number, line) {
+				return false
+			}
+		}
+		return true
+	}
+
+	goesOn := true
+	err := r.Raw(source, func(number int64, raw []byte) bool {
+		if !parser.Continues(raw) || number != first+int64(len(lines)) || len(lines) == mostLines {
+			goesOn = flush()
+			first = number
+		}
+		lines = append(lines, strings.TrimRight(string(raw), "\r\n"))
+		return goesOn
+	})
+
+	if goesOn {
+		flush()
+	}
+	return err
 }
 
 // findSources returns the logs with that name, or else those whose paths end with it. An empty name means all.

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/raftdiag/raftdiag/internal/command/assistant"
+	"github.com/raftdiag/raftdiag/parser"
 )
 
 // prompt replies with the text of raftdiag formats learn --prompt. The caller is the assistant, so no command is run.
@@ -26,5 +27,13 @@ func (s *Server) prompt(ctx context.Context, in selection) (string, error) {
 	for i := range table.Write {
 		table.Write[i].At.Source = s.hideFile(table.Write[i].At.Source)
 	}
-	return assistant.Instruction + "\n" + assistant.Table(table, s.hide), nil
+
+	mask := assistant.MaskForAssistant(r.Result)
+	if s.options.ShowPayloads {
+		mask = assistant.Unmasked
+	}
+	return assistant.Prompt(table, func(x parser.LineSample) string {
+		x.At.Source = s.reveal(x.At.Source)
+		return s.hide(mask(x))
+	}), nil
 }

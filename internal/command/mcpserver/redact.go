@@ -2,13 +2,11 @@ package mcpserver
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/parser"
 )
@@ -46,7 +44,7 @@ func (s *Server) mask(r *parser.Result, line string) string {
 	if s.options.ShowPayloads {
 		return line
 	}
-	return secrets.Hide(cmp.Or(r.MaskMapped(line), payload.Mask(line)))
+	return secrets.Hide(r.Mask(line))
 }
 
 // hideFile is hide for the name of a file.

@@ -53,7 +53,7 @@ var stacks = map[string]stack{
 		// Shared types and utilities.
 		{"internal/catalog/msgname"},
 		{"internal/catalog/causes", "internal/catalog/stage"},
-		{"internal/base/process/abort", "internal/base/privacy/secrets", "internal/base/privacy/payload",
+		{"internal/base/process/abort", "internal/base/privacy/secrets", "internal/input/payload",
 			"internal/base/text/logpath", "internal/base/text/moment", "internal/base/text/phrase", "internal/base/text/shell",
 			"internal/base/text/termtext",
 			"internal/base/text/wordset", "internal/catalog/snippet", "internal/input/logtext", "internal/input/godump",

@@ -136,10 +136,10 @@ func (t *Table) rank() {
 func (k *Kind) mentionsRaft() bool { return slices.ContainsFunc(k.words, ofRaft.MatchString) }
 
 // Others returns a line for each of the further sets of words that the kind has, the most frequent first.
-func (k *Kind) Others() (lines []string) {
+func (k *Kind) Others() (lines []Sample) {
 	const most = 12
 	for _, s := range k.sets[1:min(len(k.sets), most)] {
-		lines = append(lines, s.samples[0].Text)
+		lines = append(lines, s.samples[0].Sample)
 	}
 	return lines
 }

@@ -2,10 +2,12 @@ package mapped
 
 import (
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/flat"
 	"github.com/raftdiag/raftdiag/parser/internal/pattern"
 )
@@ -17,10 +19,9 @@ const maxRepetitions = 256
 type Matcher struct {
 	*Rules
 
-	flat       flat.Writer
-	finder     pattern.Finder
-	layouts    layouts
-	isUncached bool
+	flat    flat.Writer
+	finder  pattern.Finder
+	layouts layouts
 
 	// These are about the last record.
 	line    []byte // flat; nil if a layout has stood in for it
@@ -40,20 +41,31 @@ type match struct {
 // NewMatcher returns a matcher.
 func NewMatcher(rules *Rules) *Matcher { return &Matcher{Rules: rules} }
 
-// NewUncachedMatcher returns a matcher for a few records, which would not repay a cache.
-func NewUncachedMatcher(rules *Rules) *Matcher { return &Matcher{Rules: rules, isUncached: true} }
-
 // Read returns the rule of a record, and its facts. If no rule fits, there is one fact without a meaning. So there is if the
 // rule's pattern under each does not occur. The facts are valid until the next call.
 func (m *Matcher) Read(record []byte) (*Rule, []Fact) {
 	m.line = nil
-	found := m.layouts.find(record, m.isPicky || m.isUncached)
+	found := m.layouts.find(record, m.isPicky)
 	if found == nil {
 		m.line = m.flat.Line(record)
 		found = m.search(m.line)
 		m.layouts.learn(record, m)
 	}
 	return found.rule, m.makeFacts(found)
+}
+
+// Capture returns the number of a record's rule and the texts that its patterns capture, or nil if no rule fits.
+func (m *Matcher) Capture(record []byte) []string {
+	found := m.search(m.flat.Line(record))
+	if found.rule == nil {
+		return nil
+	}
+
+	texts := []string{strconv.Itoa(found.rule.Number)}
+	for _, c := range found.captures {
+		texts = append(texts, c.hole.String(), string(c.value))
+	}
+	return texts
 }
 
 // Flatten returns a record as the patterns see it.
@@ -113,10 +125,29 @@ func (m *Matcher) captureFirst(patterns []*placed, line []byte) {
 // capture adds the holes of the pattern that was just found.
 func (m *Matcher) capture(p *placed, line []byte) {
 	for i, use := range p.Holes {
-		if at := m.finder.Holes[i]; at.To > at.From {
-			m.found.captures = append(m.found.captures, capture{use.Hole, use.Shift, line[at.From:at.To]})
+		at := m.finder.Holes[i]
+		value := line[at.From:max(at.From, at.To)]
+		if use.Hole == stage.ErrorHole && ascii.At(line, at.From-1) != '"' {
+			value = withoutLaterFields(value)
+		}
+		if len(value) > 0 {
+			m.found.captures = append(m.found.captures, capture{use.Hole, use.Shift, value})
 		}
 	}
+}
+
+// laterField matches an error in quotes or not, up to the key of the next field.
+var laterField = regexp.MustCompile(`^("[^"]*"|[^"].*?),? [\w.@-]+=\S`)
+
+// withoutLaterFields ends an error at the next key, as that of a statement does. Reports quote errors, and mask other fields.
+func withoutLaterFields(text []byte) []byte {
+	if !slices.Contains(text, '=') { // the pattern is slow
+		return text
+	}
+	if m := laterField.FindSubmatch(text); m != nil {
+		return m[1]
+	}
+	return text
 }
 
 func (m *Matcher) makeFacts(found *match) []Fact {

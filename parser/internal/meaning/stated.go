@@ -135,7 +135,10 @@ func (s *shape) describeStated() {
 			continue
 		case st.IsOfLibrary && strings.Contains(strings.ToLower(use.Key)+".", "raft.") && field != v.Self && field != v.Group:
 			use = item.FieldUse{Key: stage.Raft.String(), Meaning: stage.Raft.String()}
+		case field == v.None && x.Key.Origin != record.InField: // the words of a value
+			continue
 		case field == v.None:
+			use.Key = x.Key.Outermost().Path
 		case k >= 0:
 			use.Meaning = keys[k].String()
 		default:

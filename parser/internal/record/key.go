@@ -40,6 +40,17 @@ func (k *Key) IsSourcePlace() bool {
 	return false
 }
 
+// Outermost returns the field of the line whose value contains k, or k itself. The keys within a value may be users' data.
+func (k *Key) Outermost() *Key {
+	outer := k
+	for p := k.Parent; p != nil && p.Parent != nil; p = p.Parent {
+		if isTrailingObject := p.Path == "message"; p.Inside != vocabulary.OfRecord && !isTrailingObject {
+			outer = p
+		}
+	}
+	return outer
+}
+
 // An Origin is the part of a line that names a value.
 type Origin uint8
 

@@ -50,9 +50,10 @@ func (st *Stated) SlotOf(key stage.Key) *uint8 {
 	return &st.At[FieldOf(key)]
 }
 
-// uses reports whether a slot has a documented key, with a good value or a bad one.
-func (st *Stated) uses(slot uint8) bool {
-	others := [...]uint8{st.Learners, st.OutgoingVoters, st.EntryTerm, st.Hash, st.Done}
+// Uses reports whether the slot with an index has a documented key or its synonym, with a good value or a bad one.
+func (st *Stated) Uses(index int) bool {
+	slot := uint8(index + 1)
+	others := [...]uint8{st.Learners, st.OutgoingVoters, st.EntryTerm, st.Hash, st.Done, st.PendingSnapshot}
 	return slices.Contains(st.At[:], slot) || slices.Contains(others[:], slot) || slices.Contains(st.Bad[:], slot)
 }
 
@@ -60,7 +61,7 @@ func (st *Stated) uses(slot uint8) bool {
 func (r *Record) OtherKeys() iter.Seq[Slot] {
 	return func(yield func(Slot) bool) {
 		for i, x := range r.Slots {
-			if mayNameGroup(x) && !r.Stated.uses(uint8(i+1)) && !yield(x) {
+			if mayNameGroup(x) && !r.Stated.Uses(i) && !yield(x) {
 				return
 			}
 		}

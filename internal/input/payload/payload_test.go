@@ -38,12 +38,12 @@ func TestMask(t *testing.T) {
 func TestMaskAnyField(t *testing.T) {
 	marked := regexp.MustCompile(`«[^»]*»|‹[^›]*›`)
 	for _, c := range []string{
-		`{"time":"10:00:00","level":"INFO","msg":"proposing","node":1,"user":"«ann»","card":‹4111›,"ok":true}`,
-		`{"level":"info","node":1,"req":‹{"node":"a}","4111":1}›,"index":4,"took":"1.5ms","message":"proposal done"}`,
+		`{"time":"10:00:00","level":"INFO","msg":"proposing","node":1,"user":"«ann»","card":‹4111›,"ok":‹true›}`,
+		`{"level":"info","node":1,"req":‹{"node":"a}","4111":1}›,"index":4,"took":"«1.5ms»","message":"proposal done"}`,
 		`{"timestamp":"10:00:00","fields":{"message":"proposed","sql":"«a \" b»"},"spans":[{"user":"«ann»","node":1}]}`,
-		`{"msg":"NodeImpl - proposing","node":1,"from":"«ann»","to":2,"id":‹4111111111111111›}`,
-		`{"log":"{\"msg\":\"proposing\",\"node\":1,\"sql\":\"«a b»\"}\n","stream":"stdout"}`,
-		`{"log":"INFO proposing node=1 sql=«a b»","stream":"stdout"}`,
+		`{"msg":"NodeImpl - proposing","node":1,"from":"«ann»","to":‹2›,"id":‹4111111111111111›}`,
+		`{"log":"{\"msg\":\"proposing\",\"node\":1,\"sql\":\"«a b»\"}\n","stream":"«stdout»"}`,
+		`{"log":"INFO proposing node=1 sql=«a b»","stream":"«stdout»"}`,
 		`time=10:00:00 level=INFO msg=proposing node=1 user=«ann» sql="«a b»" card=«4111»`,
 		`time=10:00:00 msg="proposal failed" node=1 error=not the leader, try 2 sql=«a, "b" c: d» index=4`,
 		`10:00:00 INFO put{user=«ann»}: kv::raft: proposed node=1 index=4 last_log_term=2 doc=‹{a=b c=d}›`,
@@ -56,6 +56,23 @@ func TestMaskAnyField(t *testing.T) {
 		`INFO proposing node=1 hash=«00c0ffee»`,
 		`proposing sql="«say "hi" now»" node=1`,
 		`INFO committed node=1 commit=4 sql="«cut sho»"`,
+		`INFO starting node node=1 term=0 voters=[1, 2, 3] learners=[] cluster_key=«abc» dir=«/var/kv»`,
+		`10:00:00 INFO applied node=1 index=4 value=«987654321» ts=«987654321» type=«put» role=«admin» term=2`,
+		`10:00:00 WARN send failed node=1 error=dial tcp: refused addr=«n2:70»`,
+		`10:00:00 INFO committed node=1 commit=4 «set ann» {"user":"«ann»"}`,
+		`10:00:00 INFO committed, node: 1, user: «ann lee», commit: 4`,
+		`10:00:00 INFO committed { node: 1, commit: 4, user: '«ann»' }`,
+		`[10:00:00] [INFO] [raft.rs:12] ["committed"] [node=1] [user="«ann»"] [commit=4]`,
+		`{"time":"10:00:00","level":"INFO","source":{"function":"kv.(*N).run","file":"kv/n.go","line":7},"msg":"progress","node":1,` +
+			`"peer":2,"match":3,"logger":"kv","log":‹{"ann":1}›,"file":"«ann.txt»","message":"«applied x=1»"}`,
+		`{"jsonPayload":{"msg":"stopping node","node":1,"why":"«ann»"},"labels":‹{"team":"a"}›,"severity":"INFO"}`,
+		`{"msg":"send failed","node":1,"err":{"message":"refused","query":"«ann»"}}`,
+		`{"msg":"sending message","node":1,"type":"AppendEntries","entries":[{"term":2,"n":‹41›},‹41›,"«a»",‹[1,2]›]}`,
+		`sending message node=1 type=AppendEntries entries=[{1 «41»} {Term:1 Op:«set a»}] commit=3`,
+		`{"msg":"sending message","node":1,"raft":{"type":3,"to":2,"context":"«YQ»","own":‹41›,"entries":[{"Index":5,"Pin":‹41›}]}}`,
+		`msg="received message" node=1 raft="type:MsgApp to:1 entries:<Term:2 Pin:«41» > context:\"«a»\""`,
+		`sending message node=1 raft=Message { msg_type: MsgAppend, to: 2, entries: [Entry { term: 1, pin: «41» }], tag: «41» } x=«1»`,
+		`sending message node=1 raft=1->2 MsgSnap Term:2 Log:0/0 Snapshot: Index:5 Term:2 ConfState:Voters:[1 2] AutoLeave:false x=«1»`,
 		`node 1 proposes a write key=«ann» value="«a b»"`,
 		`{"msg":"sending message","raft":{"type":7,"to":2,"snapshot":{"data":"«c2Vj»"}}}`,
 		`sent {"entries":[{"term":"2","Type":"EntryNormal","sql":"«a b»","id": "«ann»"}],"to":"n2"}`,
@@ -100,11 +117,28 @@ func TestOtherLinesStay(t *testing.T) {
 	}
 }
 
+// A cut at the end would remove the text, and the rest would no longer be masked.
+func TestShortenKeepsTheStatement(t *testing.T) {
+	line := `{"batch":[` + strings.Repeat(`"ann",`, 500) + `0],"node":1,"commit":4,"msg":"committed"}`
+	short := Shorten(line, readAlone, 200)
+	if want := `{"batch":"***","node":1,"commit":4,"msg":"committed"}`; len(short) > 200 || !strings.Contains(short, "ann") || Mask(short) != want {
+		t.Errorf("got %s, which is masked as %s", short, Mask(short))
+	}
+}
+
 func FuzzMask(f *testing.F) {
 	f.Add(`entries=[{"Data":"a\\"}] command=`)
 	f.Add(`entry:{data:`)
 	f.Add(`{"log":"proposing node=1 a=b\"","entries":[{"a":"`)
+	f.Add(`a{b=c}: sending message node=1 raft="type:MsgApp entries:<a:\"b\">" entries=[{1 2}] {"fields":{"x":[1]}}`)
 	f.Fuzz(func(t *testing.T, line string) {
+		Shorten(line, readAlone, 20)
+		MaskValues(line, func(_, _ string) bool { return false })
+
+		l := Mapped{Line: line, ReadsAlike: func(other string) bool { return strings.Count(other, "node") == strings.Count(line, "node") }}
+		l.Read = l.FindRead()
+		l.Mask()
+
 		if got := Mask(line); got != line && !strings.Contains(got, Hidden) {
 			t.Errorf("%q became %q", line, got)
 		}

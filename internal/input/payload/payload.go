@@ -1,10 +1,15 @@
-// Package payload masks the contents of Raft entries in a quoted log line. A program that logs its messages logs its users' data too,
-// and a report is pasted into tickets and pull requests. The terms, the indexes and the number of entries stay.
+// Package payload masks users' data in a quoted log line. A program that logs its messages logs that data too, and a report is pasted
+// into tickets and pull requests.
+//
+// A statement or a mapped line shows only the fields that shown.go lists:
+//
+//	proposing node=1 user=ann card=4111                  proposing node=1 user=*** card=***
+//
+// In any other line, only a key or a list of entries identifies a payload. The terms, the indexes and the number of entries stay:
 //
 //	entries=[{"Term":2,"Index":139,"Data":"azEzNg=="}]   entries=[{"Term":2,"Index":139,"Data":"***"}]
 //	Entries:[2/5 EntryNormal "put k v"]                  Entries:[2/5 EntryNormal "***"]
 //	Entries:[{Term:8 Command:set x}]                     Entries:[{Term:8 Command:***}]
-//	proposing node=1 user=ann card=4111                  proposing node=1 user=*** card=***
 package payload
 
 import (
@@ -50,21 +55,46 @@ var (
 	harmless = regexp.MustCompile(`^(?:-?\d+|null|nil|<nil>|None|true|false|\[\]|\{\}|b?\\*["']\\*["']|)$`)
 )
 
-// Mask returns a line without the payloads of its entries. The line may be cut short.
-func Mask(line string) string {
-	if !isAboutEntries(line) {
-		return line
-	}
+// Mask returns a line without its payloads. The line may be cut short. Where a parser is at hand, [MaskRead] keeps more evidence.
+func Mask(line string) string { return MaskRead(line, readAlone) }
 
-	// Colours would separate the keys from their values.
-	plain := line
-	if strings.Contains(line, "\x1b") || strings.Contains(line, `\u001`) { // the pattern is slow
-		plain = colour.ReplaceAllString(line, "")
-	}
-	if masked := maskEntries(maskWrite(plain)); masked != plain {
+// MaskRead is [Mask] that keeps the fields which read returns. That is called at most once, and only for a statement.
+func MaskRead(line string, read func(line string) Reading) string {
+	plain := WithoutColour(line)
+	if masked := maskPayloads(MaskFields(plain, read)); masked != plain {
 		return masked
 	}
 	return line
+}
+
+// MaskFields is the first step of [MaskRead], and the faster one. It masks the fields that a statement may not show.
+func MaskFields(line string, read func(line string) Reading) string {
+	plain := WithoutColour(line)
+	if secrets := findSecrets(plain, read); len(secrets) > 0 {
+		return replace(plain, secrets, secret.mask)
+	}
+	return line
+}
+
+// Shorten cuts the values that a statement may not show, so that it has about limit bytes. A cut at its end could remove the text or
+// a key, without which nothing would know it for a statement. Other lines stay as they are.
+func Shorten(line string, read func(line string) Reading, limit int) string {
+	plain := WithoutColour(line)
+	if secrets := findSecrets(plain, read); len(secrets) > 0 {
+		return shorten(plain, secrets, limit)
+	}
+	return line
+}
+
+// IsStatement reports whether [Mask] takes a line for a statement.
+func IsStatement(line string) bool { return findStatement(WithoutColour(line)).Stage != nil }
+
+// WithoutColour returns a line without its colours, which would separate the keys from their values.
+func WithoutColour(line string) string {
+	if !strings.Contains(line, "\x1b") && !strings.Contains(line, `\u001`) { // the pattern is slow
+		return line
+	}
+	return colour.ReplaceAllString(line, "")
 }
 
 func isAboutEntries(line string) bool {
@@ -74,16 +104,15 @@ func isAboutEntries(line string) bool {
 
 var colour = regexp.MustCompile(`(?:\x1b|\\u001[bB])\[[\d;]*m`)
 
-// maskWrite masks the fields that may have the contents of a client's write.
-func maskWrite(line string) string {
-	if at := findWriteText(line); at >= 0 {
-		// A program may give its commit index or its applied index any name.
-		line = maskFields(line, at, !strings.HasPrefix(line[at:], "propos"))
+// maskPayloads masks what a key or a list of entries shows to be a payload. In a statement, that may be a part of an error.
+func maskPayloads(line string) string {
+	if !isAboutEntries(line) {
+		return line
 	}
 	if strings.Contains(strings.ToLower(line), "propos") {
 		line = maskAfter(proposalKey, line)
 	}
-	return maskAfter(key, line)
+	return maskEntries(maskAfter(key, line))
 }
 
 // maskEntries masks the contents of each list of entries.
@@ -159,8 +188,8 @@ func maskStrings(entries string) string {
 		value := entries[begin:end]
 
 		// Protobuf's JSON has its numbers in strings.
-		name := plainKey(entries[m[2]:m[3]])
-		if _, content := unquote(value); !strings.HasSuffix(name, "type") && !(figureKey.MatchString(name) && figure.MatchString(content)) {
+		name := lastName(entries[m[2]:m[3]])
+		if !strings.HasSuffix(name, "type") && !isFigure(name, unquote(value)) {
 			value = maskValue(value)
 		}
 		b.WriteString(entries[:begin] + value)
