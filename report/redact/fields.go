@@ -12,15 +12,17 @@ import (
 type rule uint8
 
 const (
-	text      rule = iota
-	fixed          // raftdiag's own constants, such as verdicts and the names of causes
-	command        // of a remedy: raftdiag's text with names from the logs
-	advice         // of an answer: a command if a remedy or a question has the same text, else text
-	file           // the name of an input
-	place          // file:line
-	arguments      // a command with the names of inputs
-	omitted        // the user's source code
-	unlearned      // a line that the report does not quote, so it may have a name that no pseudonym replaces
+	text       rule = iota
+	fixed           // raftdiag's own constants, such as verdicts and the names of causes
+	command         // of a remedy: raftdiag's text with names from the logs
+	advice          // of an answer: a command if a remedy or a question has the same text, else text
+	run             // a command of a remedy, in the syntax of the shell
+	advisedRun      // advice in that syntax
+	file            // the name of an input
+	place           // file:line
+	arguments       // a command with the names of inputs
+	omitted         // the user's source code
+	unlearned       // a line that the report does not quote, so it may have a name that no pseudonym replaces
 )
 
 // rules are the fields of reports and pictures that hold anything but text.
@@ -41,6 +43,10 @@ var rules = map[string]rule{
 	"model.KnownBug.*":              fixed,
 	"model.WithoutRaft.*":           fixed,
 	"model.AnswerStep.*":            advice,
+	"model.AnswerStep.Run":          advisedRun,
+	"model.StoppedLines.Run":        advisedRun,
+	"model.StressRun.Repeat":        advisedRun,
+	"model.StressRun.RepeatFrom":    advisedRun,
 	"model.Answer.UnknownKinds":     fixed,
 	"model.Heading.Origin":          fixed,
 	"model.Heading.Source":          fixed,
@@ -144,6 +150,8 @@ var rules = map[string]rule{
 	"model.Remedy.Versions":         fixed,
 	"model.Remedy.*":                command,
 	"model.RemedyStep.*":            command,
+	"model.RemedyStep.Run":          run,
+	"model.Question.Run":            run,
 	"model.Harmless.Kind":           command,
 	"model.Harmless.Level":          fixed,
 	"model.Harmless.Why":            command,
@@ -177,7 +185,8 @@ var rules = map[string]rule{
 	"screen.Procedure.Origin":      fixed,
 	"screen.Procedure.Source":      fixed,
 	"screen.Procedure.Versions":    fixed,
-	"screen.Procedure.Run":         advice,
+	"screen.Procedure.Run":         advisedRun,
+	"screen.Step.Run":              advisedRun,
 	"screen.Step.*":                advice,
 
 	"picture.Model.Verdict":    fixed,
@@ -236,6 +245,7 @@ func (r *Redactor) LearnReport(rep *model.Report) {
 			for _, n := range slices.Concat(g.Stress.Nodes, g.Stress.Others) {
 				r.LearnNode(n)
 			}
+			r.Learn(g.Stress.Repeat)
 		}
 
 		if f := g.TestRun.Failure; f != nil {
@@ -276,7 +286,7 @@ func (r *Redactor) LearnReport(rep *model.Report) {
 		switch is {
 		case text:
 			r.Learn(s)
-		case command:
+		case command, run:
 			r.commands[s] = true
 		}
 		return s
@@ -314,10 +324,18 @@ func Copy[T any](r *Redactor, v *T) *T {
 			if r.commands[s] {
 				return r.command(s)
 			}
+		case run:
+			return r.shellCommand(s, r.command)
+		case advisedRun:
+			if r.commands[s] {
+				return r.shellCommand(s, r.command)
+			}
+			return r.shellCommand(s, r.Text)
 		case arguments:
 			if strings.Contains(s, "'") {
-				return "" // a pseudonym could take the place of a quote
+				return "" // the name of a folder or a pattern is not learned, and with quotes it has no form that shows it
 			}
+			return rewriteShell(s, r.Text)
 		}
 
 		to, ok := seen[s]
@@ -364,6 +382,11 @@ func visit(v reflect.Value, is rule, change func(s string, is rule) string) refl
 			return m
 		}
 	case reflect.Struct:
+		if stress, ok := reflect.TypeAssert[model.StressRun](v); ok { // a mask in the place of a credential would break the command
+			stress.Repeat = shownRepeat(stress)
+			v = reflect.ValueOf(stress)
+		}
+
 		s := reflect.New(t).Elem()
 		s.Set(v)
 		for i := range t.NumField() {

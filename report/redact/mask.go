@@ -3,6 +3,7 @@ package redact
 import (
 	"cmp"
 	"reflect"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/input/payload"
@@ -156,12 +157,37 @@ func (h *hider) visitField(owner reflect.Value, f textField) reflect.Value {
 		return replaceText(v, shownRerun(owner.Interface().(model.TestRun)))
 	case f.holds == repeatCommand && v.Len() > 0:
 		return replaceText(v, shownRepeat(owner.Interface().(model.StressRun)))
+	case f.holds == shellCommand:
+		return h.visitCommands(v)
 	case f.holds == quotedLine && h.masksPayloads:
 		return replaceText(v, h.maskQuote(owner.Interface().(model.Quote)))
 	case f.holds == loggedMessage && h.masksPayloads:
 		return replaceText(v, h.hideCredentials(memoize(h.lines, v.String(), payload.Mask)))
 	}
 	return h.visit(v)
+}
+
+// visitCommands masks a command or a list of commands. A credential in one is a part of a name from the logs.
+func (h *hider) visitCommands(v reflect.Value) reflect.Value {
+	hide := func(command string) string {
+		if h.hideCredentials(command) == command {
+			return command
+		}
+		return rewriteShell(command, h.hideCredentials)
+	}
+	if v.Kind() == reflect.String {
+		return replaceText(v, hide(v.String()))
+	}
+
+	commands := v.Interface().([]string)
+	hidden := slices.Clone(commands)
+	for i, command := range commands {
+		hidden[i] = hide(command)
+	}
+	if slices.Equal(hidden, commands) {
+		return reflect.Value{}
+	}
+	return reflect.ValueOf(hidden)
 }
 
 func (h *hider) maskQuote(q model.Quote) string {

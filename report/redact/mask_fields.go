@@ -12,6 +12,7 @@ const (
 	anyText       content = iota
 	quotedLine            // the Text of a Quote
 	loggedMessage         // a part of a line, which may have a payload
+	shellCommand          // one or several that raftdiag has made
 	rerunCommand          // see shownRerun
 	repeatCommand         // see shownRepeat
 )
@@ -49,6 +50,10 @@ func listTextFields(t reflect.Type) (fields []textField) {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		holds := contents[t.String()+"."+f.Name]
+		if holds == anyText && ruleOf(t, f.Name).isShell() {
+			holds = shellCommand
+		}
+
 		mayBeLogged := holds != anyText || ruleOf(t, f.Name).mayQuoteLogs()
 		if f.IsExported() && mayBeLogged && mayHaveText(f.Type) {
 			fields = append(fields, textField{i, holds})
@@ -68,3 +73,5 @@ func mayHaveText(t reflect.Type) bool {
 
 // mayQuoteLogs is false for constants, for the names of files, and for source code, in which "token := next()" has no secret.
 func (r rule) mayQuoteLogs() bool { return r == text || r == command || r == advice || r == unlearned }
+
+func (r rule) isShell() bool { return r == run || r == advisedRun }
