@@ -28,8 +28,9 @@ assistant that starts it the tools diagnose, digest, formats, prompt, check, lin
 links, progress, timeline and explain.
 
 The server is read-only, is confined to the FOLDERs, and does not follow links that
-lead outside them. The assistant sees whatever the tools return; --redact replaces
-addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`,
+lead outside them. It reads only files that look like logs or status outputs. The
+assistant sees whatever the tools return; --redact replaces addresses, names, IDs,
+keys and values with pseudonyms, as it does for analyze.`,
 		Example: `  raftdiag mcp /var/log/etcd
   raftdiag mcp --redact incident/ bundles/`,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {

@@ -128,7 +128,8 @@ func (list folders) find(paths []string) ([]parser.Held, error) {
 	}
 
 	if len(f.logs) == 0 {
-		return nil, errors.New("these directories have no logs (hint: hidden files, programs and data files are skipped)")
+		return nil, errors.New("these paths have no logs (hint: hidden files, keys, settings, programs and data files are not read; " +
+			"give a log a name that ends in .log)")
 	}
 	return f.logs, nil
 }
@@ -190,6 +191,9 @@ func (f *finder) add(v view, name, label string, info fs.FileInfo) {
 		shown = filepath.Join(v.name, filepath.FromSlash(name))
 	}
 
+	if !info.IsDir() && !isServed(root, below) {
+		return
+	}
 	if !info.IsDir() {
 		f.seen[real] = len(f.logs)
 		f.logs = append(f.logs, parser.Held{Name: shown, Label: label, Written: info.ModTime(), Size: info.Size(),
