@@ -18,6 +18,9 @@ inputs:
   args:
     description: More arguments for raftdiag analyze, one per line, such as --complete.
     default: ""
+  redact:
+    description: "Whether pseudonyms replace addresses and names in the summary, the annotations and the artifact: true, false, or auto for true unless the repository is private."
+    default: auto
   artifact:
     description: Name of the artifact with the reports and the few log lines that prove the finding. Credentials and payloads in them are masked, unless args has --payloads. If empty, nothing is uploaded. In a matrix, the default becomes raftdiag-JOB-INDEX.
     default: raftdiag
@@ -92,12 +95,21 @@ runs:
         LOGS: ${{ inputs.logs }}
         ARGS: ${{ inputs.args }}
         FAIL_ON: ${{ inputs.fail-on }}
+        REDACT: ${{ inputs.redact }}
+        IS_PRIVATE: ${{ github.event.repository.private }}
         ARTIFACT: ${{ inputs.artifact }}
         JOB_INDEX: ${{ strategy.job-index }}
         JOB_TOTAL: ${{ strategy.job-total }}
       run: |
         set -uo pipefail
         words=()
+        # Anybody can read the summary and the artifacts of a public repository.
+        case "$REDACT" in
+          true) words+=(--redact) ;;
+          auto) [ "${IS_PRIVATE:-}" = true ] || words+=(--redact) ;;
+          false) ;;
+          *) echo "::error title=raftdiag::The input redact must be true, false or auto."; exit 1 ;;
+        esac
         while IFS= read -r line; do
           line=${line%$'\r'}
           [ -z "${line// /}" ] || words+=("$line")

@@ -139,6 +139,18 @@ func TestAction(t *testing.T) {
 		t.Errorf("healthy: %v\n%s", err, out)
 	}
 
+	// The reports of a public repository have no names, unless the user wants them.
+	for _, c := range []struct {
+		isPrivate, redact string
+		hasNames          bool
+	}{{"false", "auto", false}, {"", "auto", false}, {"true", "auto", true}, {"false", "false", true}, {"true", "true", false}} {
+		env["IS_PRIVATE"] = c.isPrivate
+		inputs := map[string]string{"logs": "../../fixtures/real/etcd-two-killed", "redact": c.redact, "fail-on": "never"}
+		if out, err := a.step(t, "Diagnose the cluster", inputs, env); err != nil || strings.Contains(out, " m2 ") != c.hasNames {
+			t.Errorf("%+v: %v\n%s", c, err, out)
+		}
+	}
+
 	// Matrix jobs get distinct artifact names, unless the user sets one.
 	if !strings.Contains(outputs, "artifact=raftdiag\n") {
 		t.Errorf("outside a matrix: outputs %s", outputs)
