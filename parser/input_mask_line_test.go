@@ -2,7 +2,7 @@ package parser
 
 import "testing"
 
-func TestMaskMapped(t *testing.T) {
+func TestMaskMappedLine(t *testing.T) {
 	f, err := ParseFormats("my.yaml", []byte(`mapping:
   every: ['me={node}']
   rules:

@@ -48,7 +48,8 @@ func listSurroundings(logs *analysis.Logs, r *model.Report) (lines []model.Quote
 	for _, q := range r.Answer.Proof {
 		for n := max(q.Line-around, 1); n <= q.Line+around; n++ {
 			if text := logs.Text(model.Position{Source: q.Source, Line: n}); text != "" {
-				lines = append(lines, model.Quote{Source: q.Source, Line: n, Text: text, Masked: logs.MaskedQuote(text), ShowsPayload: r.ShowsPayloads})
+				lines = append(lines, model.Quote{Source: q.Source, Line: n, Text: text, Masked: logs.MaskedQuote(text),
+					ShowsPayload: r.ShowsPayloads})
 			}
 		}
 	}

@@ -8,7 +8,8 @@ import (
 
 // shellSyntax matches what gives a command its structure: an expansion, an escape, a quote, an operator or a wildcard. It ignores
 // quoting, since a quoted word may be a command itself, as after sh -c.
-var shellSyntax = regexp.MustCompile("\\$\\{?[#!]?(?:\\w+|[@*?$-])?|\\\\(?:[0-7]{3}|(?s:.))|[0-9]?[<>]+&?[0-9]?\\b|[\\n`'\";&|<>(){}\\[\\]*?~#]")
+var shellSyntax = regexp.MustCompile("\\$\\{?[#!]?(?:\\w+|[@*?$-])?|\\\\(?:[0-7]{3}|(?s:.))|" +
+	"[0-9]?[<>]+&?[0-9]?\\b|[\\n`'\";&|<>(){}\\[\\]*?~#]")
 
 // rewriteShell applies change to the text between the syntax of a command, so that the result is the same command with other names.
 // It returns "" if a name has brought syntax of its own, since no command is better than a wrong one.

@@ -50,7 +50,8 @@ func (in *logs) quoteFlat(lines ...parser.MappedLine) (quotes []Quote) {
 			text = string(runes[:longest]) + "…"
 		}
 		if !l.At.IsZero() {
-			quotes = append(quotes, Quote{Source: l.At.Source, Line: l.At.Line, Text: text, isFlat: true, isListed: in.read.Masker().IsListed(l.Text)})
+			quotes = append(quotes, Quote{Source: l.At.Source, Line: l.At.Line, Text: text, isFlat: true,
+				isListed: in.read.Masker().IsListed(l.Text)})
 		}
 	}
 	return quotes

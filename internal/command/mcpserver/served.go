@@ -15,8 +15,8 @@ import (
 
 var (
 	logName     = regexp.MustCompile(`(?i)\.(?:log|out|err|jsonl|ndjson|trace|gz|zst|xz|bz2|tar|tgz|zip)(?:[.-][\d.T_-]+)?$|^std(?:out|err)$`)
-	privateName = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:keys?|keyring|tokens?|secrets?|passw(?:or)?ds?|credentials?|kubeconfig)(?:$|[^a-z])|` +
-		`^id_|\.(?:env|hcl|properties|tfstate|tfvars|p12|pfx|jks|keystore)$`)
+	privateName = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:keys?|keyring|tokens?|secrets?|passw(?:or)?ds?|credentials?|kubeconfig)` +
+		`(?:$|[^a-z])|^id_|\.(?:env|hcl|properties|tfstate|tfvars|p12|pfx|jks|keystore)$`)
 
 	// logText matches a time of day, or a word that a status output or a log without times has.
 	logText = regexp.MustCompile(`\d:\d\d:\d\d|(?i:\bterm\b|leader|raft|<testsuite)`)

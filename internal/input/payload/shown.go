@@ -81,9 +81,10 @@ var (
 	roleName   = regexp.MustCompile(`^(?i:(?:\w+(?:\.|::)|state)?(?:leader|follower|(?:pre_?)?candidate|learner))$`)
 	enumName   = regexp.MustCompile(`^(?:Msg|Entry)[A-Z][A-Za-z]+\d?$`)
 	numberList = regexp.MustCompile(`^\[?(?:[[:xdigit:]]+[ ,/]*)+\]?$`)
-	sourceFile = regexp.MustCompile(`^[\w@./\\:+~-]*\.(?:go|rs|py|java|kt|scala|[cm]?[jt]s|c|cc|cpp|cxx|h|hpp|cs|exs?|erl|rb|zig|swift)(?::\d+){0,2}$`)
-	timeOfDay  = regexp.MustCompile(`\d:\d\d:\d\d`)
-	clock      = regexp.MustCompile(`^(?:[\d\s:.,/+TZ-]|[A-Z][a-z]{2}\b|[A-Z]{2,4}\b|"(?:epochSecond|nanoOfSecond)"|[{}])+$`)
+	sourceFile = regexp.MustCompile(`^[\w@./\\:+~-]*\.` +
+		`(?:go|rs|py|java|kt|scala|[cm]?[jt]s|c|cc|cpp|cxx|h|hpp|cs|exs?|erl|rb|zig|swift)(?::\d+){0,2}$`)
+	timeOfDay = regexp.MustCompile(`\d:\d\d:\d\d`)
+	clock     = regexp.MustCompile(`^(?:[\d\s:.,/+TZ-]|[A-Z][a-z]{2}\b|[A-Z]{2,4}\b|"(?:epochSecond|nanoOfSecond)"|[{}])+$`)
 )
 
 // isShown reports whether the line may show a field with a name, in a scope. value has no quotes.
