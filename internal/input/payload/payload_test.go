@@ -1,6 +1,7 @@
 package payload
 
 import (
+	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
@@ -131,16 +132,38 @@ func FuzzMask(f *testing.F) {
 	f.Add(`entry:{data:`)
 	f.Add(`{"log":"proposing node=1 a=b\"","entries":[{"a":"`)
 	f.Add(`a{b=c}: sending message node=1 raft="type:MsgApp entries:<a:\"b\">" entries=[{1 2}] {"fields":{"x":[1]}}`)
-	f.Fuzz(func(t *testing.T, line string) {
-		Shorten(line, readAlone, 20)
-		MaskValues(line, func(_, _ string) bool { return false })
+	f.Fuzz(maskInEachWay)
+}
 
-		l := Mapped{Line: line, ReadsAlike: func(other string) bool { return strings.Count(other, "node") == strings.Count(line, "node") }}
-		l.Read = l.FindRead()
-		l.Mask()
-
-		if got := Mask(line); got != line && !strings.Contains(got, Hidden) {
-			t.Errorf("%q became %q", line, got)
+// The scanner meets lines that are cut, and payloads with any syntax.
+func TestMaskTakesAnyPieces(t *testing.T) {
+	pieces := strings.Split(`proposing|sending message|applied|node=1|"node":1|type=Heartbeat|raft=|"raft":|msg=|"msg":|"log":|entries=|`+
+		`entries:|"fields":|error=|a=|b: |c.d=|Snapshot: |ConfState:|Entry|<e:|x|1| | | |,|"|"|\"|\\|\n|\u00|'|b'|{|}|[|]|(|)|>|:|=|…|é`, "|")
+	r := rand.New(rand.NewPCG(1, 2))
+	for range 30_000 {
+		line := []string{"", "proposing ", `{"msg":"sending message","node":1,"raft":`, "sending message node=1 raft="}[r.IntN(4)]
+		for range r.IntN(16) {
+			line += pieces[r.IntN(len(pieces))]
 		}
-	})
+		maskInEachWay(t, line)
+	}
+}
+
+func maskInEachWay(t *testing.T, line string) {
+	defer func() {
+		if p := recover(); p != nil {
+			t.Errorf("%s: %v", line, p)
+		}
+	}()
+
+	Shorten(line, readAlone, 20)
+	MaskValues(line, func(_, _ string) bool { return false })
+
+	l := Mapped{Line: line, ReadsAlike: func(other string) bool { return strings.Count(other, "node") == strings.Count(line, "node") }}
+	l.Read = l.FindRead()
+	l.Mask()
+
+	if got := Mask(line); got != line && !strings.Contains(got, Hidden) {
+		t.Errorf("%q became %q", line, got)
+	}
 }
