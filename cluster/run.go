@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -14,6 +13,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 )
 
@@ -237,10 +237,18 @@ func (c *cluster) prepareDir() (dir string, err error) {
 		return "", err
 	}
 
+	var paths []string
 	for _, id := range c.o.ids {
-		path := boltDisks{dir: dir}.path(id)
-		if _, err := os.Stat(path); err == nil {
-			return "", fmt.Errorf("%s already exists (hint: a run needs new files)", filepath.Clean(path))
+		paths = append(paths, boltDisks{dir: dir}.path(id))
+	}
+	if err := overwrite.CheckNew(paths...); err != nil {
+		return "", err
+	}
+
+	// A node reopens its file after a restart, and a fault may delete it, so the run must be the one that created it.
+	for _, path := range paths {
+		if err := overwrite.WriteNew(path, nil, 0o600); err != nil {
+			return "", err
 		}
 	}
 	return dir, nil

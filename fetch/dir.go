@@ -163,7 +163,7 @@ func (d *Dir) Counts() (records, writers int) {
 func (d *Dir) Unfinished() string { return d.work }
 
 // Close gives the files their final names and moves them into the directory. Do not call it after an error, since the files
-// are then incomplete.
+// are then incomplete. It replaces no file that has appeared there meanwhile, as from another fetch.
 func (d *Dir) Close() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -185,7 +185,7 @@ func (d *Dir) Close() error {
 				return err
 			}
 		}
-		if err := os.Rename(f.path, filepath.Join(d.path, name)); err != nil {
+		if err := moveNew(f.path, filepath.Join(d.path, name)); err != nil {
 			return err
 		}
 	}
@@ -197,12 +197,30 @@ func (d *Dir) Close() error {
 			return err
 		}
 		for _, e := range entries {
-			if err := os.Rename(filepath.Join(from, e.Name()), filepath.Join(d.path, e.Name())); err != nil {
+			if err := moveNew(filepath.Join(from, e.Name()), filepath.Join(d.path, e.Name())); err != nil {
 				return err
 			}
 		}
 	}
 	return os.RemoveAll(d.work)
+}
+
+// moveNew renames a file or a directory, unless the new name is taken.
+func moveNew(from, to string) error {
+	info, err := os.Lstat(from)
+	if err != nil {
+		return err
+	}
+
+	// Renaming a file replaces another, so its name is reserved first. Renaming a directory replaces nothing.
+	if !info.IsDir() {
+		reserved, err := os.OpenFile(to, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+		if err != nil {
+			return fmt.Errorf("%w (hint: choose a new directory)", err)
+		}
+		reserved.Close()
+	}
+	return os.Rename(from, to)
 }
 
 // Discard removes the unfinished files.

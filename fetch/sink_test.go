@@ -2,6 +2,7 @@ package fetch_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -87,6 +88,25 @@ func TestDirNotEmpty(t *testing.T) {
 	}
 	if _, err := fetch.NewDir(out); err == nil || !strings.Contains(err.Error(), "old.log") {
 		t.Errorf("error %v", err)
+	}
+}
+
+// Two fetches may have found the same directory empty.
+func TestDirReplacesNothing(t *testing.T) {
+	out := t.TempDir()
+	dir, err := fetch.NewDir(out)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	path := filepath.Join(out, "n1.log")
+	if err := errors.Join(dir.Line(fetch.Line{Writer: fetch.Writer{Name: "n1"}, Text: "ours"}), os.WriteFile(path, []byte("theirs"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+
+	err = dir.Close()
+	if text, _ := os.ReadFile(path); err == nil || string(text) != "theirs" {
+		t.Errorf("got the error %v, and the file has %q", err, text)
 	}
 }
 

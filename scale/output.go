@@ -10,6 +10,7 @@ import (
 
 	"github.com/apache/beam/sdks/v2/go/pkg/beam/io/filesystem"
 
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -25,6 +26,29 @@ const (
 )
 
 func within(dir, name string) string { return strings.TrimSuffix(dir, "/") + "/" + name }
+
+// checkOutput refuses an Output that has one of the job's files. The task that writes them cannot, since a runner may repeat it.
+func checkOutput(ctx context.Context, dir string) error {
+	store, err := filesystem.New(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer store.Close()
+
+	isLocal := !strings.Contains(dir, "://")
+	for _, name := range []string{ReportFile, FullFile, PageFile, SummaryFile, VerdictFile} {
+		path := within(dir, name)
+		if isLocal {
+			err = overwrite.CheckNew(path)
+		} else if _, missing := store.Size(ctx, path); missing == nil {
+			err = overwrite.Refusal(path)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 func writeOutput(ctx context.Context, dir string, m *steps.Merged) error {
 	if err := m.Lanes(); err != nil {

@@ -32,7 +32,7 @@ type Job struct {
 	Settle time.Duration
 	// Kafka is read if it has topics.
 	Kafka Kafka
-	// Output is the directory that gets ReportFile, PageFile, SummaryFile and VerdictFile.
+	// Output is the directory that gets ReportFile, FullFile, PageFile, SummaryFile and VerdictFile. It must have none of them.
 	Output string
 	Options
 }
@@ -71,6 +71,9 @@ func (j Job) Build(ctx context.Context, s beam.Scope) error {
 		return fmt.Errorf("invalid number of parts: %d (hint: 1 to %d)", j.Parts, steps.MostParts)
 	}
 	if _, err := j.formats(); err != nil {
+		return err
+	}
+	if err := checkOutput(ctx, j.Output); err != nil {
 		return err
 	}
 

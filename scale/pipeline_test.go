@@ -215,6 +215,20 @@ func TestS3(t *testing.T) {
 	}
 	j := Job{Files: []string{"s3://bucket/logs/*"}, Output: "s3://bucket/out", Options: Options{Parts: 2}}
 	equal(t, result(t, j, build(t, j)), strings.ReplaceAll(analyze(t, "logs"), "logs/node", "s3://bucket/logs/node"))
+
+	if err := checkOutput(t.Context(), j.Output); err == nil {
+		t.Error("a second job may replace the objects of the first")
+	}
+}
+
+func TestOutputReplacesNoFile(t *testing.T) {
+	j := Job{Files: []string{"../fixtures/all-well"}, Output: t.TempDir()}
+	check(t, os.WriteFile(filepath.Join(j.Output, SummaryFile), []byte("the user's notes\n"), 0o666))
+
+	_, root := beam.NewPipelineWithRoot()
+	if err := j.Build(t.Context(), root); err == nil || !strings.Contains(err.Error(), SummaryFile+" already exists") {
+		t.Errorf("got %v, want a refusal", err)
+	}
 }
 
 // The lines of each node go to three partitions in turn.

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -17,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -40,7 +42,8 @@ func newCluster() *cobra.Command {
 		Long: `cluster runs a Raft cluster on this machine: nodes that use gRPC over loopback and
 store their data on disk, a client that writes, and the faults that you choose.
 Each node logs to nodeN.log in --out, or to standard output with the prefix
-"nodeN | ". An interrupt stops the cluster and removes everything but the logs.
+"nodeN | ". It replaces no file. An interrupt stops the cluster and removes
+everything but the logs.
 
 --list-faults lists the faults by their expected diagnosis. Follow it with names of
 faults, with a hypothesis such as H3, or with "all" to get their parameters.
@@ -55,9 +58,9 @@ fault and the log format. The same seed produces identical logs. --out also
 receives truth.json, which records what happened to every message and proposal.`,
 		Example: `  raftdiag cluster --for 10s | raftdiag analyze
   raftdiag cluster --fault drop-responses:at=2s --for 8s --out logs/
-  raftdiag cluster --nodes 5 --groups 3 --voice readyloop --for 5s --out logs/
-  raftdiag cluster --virtual --seed 7 --fault drop-responses --out logs/
-  raftdiag cluster --virtual --groups 2000 --for 5s --out logs/
+  raftdiag cluster --nodes 5 --groups 3 --voice readyloop --for 5s --out five/
+  raftdiag cluster --virtual --seed 7 --fault drop-responses --out seed-7/
+  raftdiag cluster --virtual --groups 2000 --for 5s --out many/
   raftdiag cluster --list-faults
   raftdiag cluster --list-faults drop-responses`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -194,7 +197,7 @@ func warnLateFaults(w io.Writer, texts []string) {
 
 // recordCluster runs the cluster with its logs in dir. Standard output stays empty, so it says on stderr what is happening.
 func recordCluster(ctx context.Context, c cluster.Config, dir string, stderr io.Writer) error {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+	if err := prepareLogDir(dir); err != nil {
 		return exit.Usagef("--out: %w", err)
 	}
 
@@ -209,6 +212,34 @@ func recordCluster(ctx context.Context, c cluster.Config, dir string, stderr io.
 	}
 	announceLogs(stderr, "the logs", dir, []string{dir})
 	return nil
+}
+
+// nodeLogName matches the names that [clusterLogs] gives its files.
+var nodeLogName = regexp.MustCompile(`^node\d+\.log$`)
+
+// listNodeLogs returns the paths in dir that are named like the logs of the cluster.
+func listNodeLogs(dir string) (paths []string, err error) {
+	entries, err := os.ReadDir(cmp.Or(dir, "."))
+	for _, e := range entries {
+		if nodeLogName.MatchString(e.Name()) {
+			paths = append(paths, filepath.Join(dir, e.Name()))
+		}
+	}
+	return paths, err
+}
+
+// prepareLogDir creates the directory for the logs of a run. It refuses one with the log of any node, since even a log that this run
+// would not replace would be diagnosed as a part of it.
+func prepareLogDir(dir string) error {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+
+	logs, err := listNodeLogs(dir)
+	if err != nil {
+		return err
+	}
+	return overwrite.CheckNew(logs...)
 }
 
 // announceLogs says what was written to dir, and how to diagnose the logs among it.
@@ -256,7 +287,7 @@ func (l *clusterLogs) node(n uint64) io.Writer {
 		return p
 	}
 
-	f, err := os.Create(filepath.Join(l.dir, fmt.Sprintf("node%d.log", n)))
+	f, err := overwrite.Create(filepath.Join(l.dir, fmt.Sprintf("node%d.log", n)), 0o666)
 	if err != nil {
 		l.fail(err)
 		return io.Discard

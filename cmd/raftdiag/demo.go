@@ -60,7 +60,7 @@ transport, only the verdict and the failure point are compared.`,
   raftdiag demo commit-0
   raftdiag demo no-response --voice readyloop
   raftdiag demo H1 --voice transport
-  raftdiag demo --keep logs/ && raftdiag timeline logs/`,
+  raftdiag demo --keep demo-logs/ && raftdiag timeline demo-logs/`,
 		Args: oneArg,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -120,7 +120,7 @@ transport, only the verdict and the failure point are compared.`,
 	outputFlag(cmd, &specs, outputNames)
 	flags := cmd.Flags()
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs; a few faults need longer, and get that by default")
-	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
+	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR`, which must have no nodeN.log (by default they are removed)")
 	flags.StringVar(&voice, "voice", cluster.Statements.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
 	payloadsFlag(cmd, &d.showsPayloads)
 	colorFlags(cmd, &d.color)
@@ -148,7 +148,7 @@ type demo struct {
 func (d *demo) setOutputs(specs, names []string) error {
 	// A report may go into the directory of the logs, which then has to exist.
 	if d.keep != "" {
-		if err := os.MkdirAll(d.keep, 0o777); err != nil {
+		if err := prepareLogDir(d.keep); err != nil {
 			return exit.Usagef("--keep: %w", err)
 		}
 	}
@@ -288,7 +288,7 @@ func (d *demo) diagnose(ctx context.Context, dir string,
 		dir = ""
 	}
 
-	logs, err := filepath.Glob(filepath.Join(dir, "node*.log"))
+	logs, err := listNodeLogs(dir)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
@@ -96,6 +97,9 @@ Damages: ` + damageNames() + `.`,
 			}
 			if e.parallel < 1 {
 				return exit.Usagef("--parallel must be at least 1")
+			}
+			if err := e.checkKeep(); err != nil {
+				return err
 			}
 
 			e.reportProgress(cmd.ErrOrStderr(), verbose, quiet)
@@ -209,7 +213,8 @@ func parseDamages(names []string) ([]lab.Damage, error) {
 type grader struct {
 	matrices    []matrix
 	parallel    int
-	keep        string // directory for the logs of misdiagnosed runs
+	keep        string   // directory for the logs of misdiagnosed runs
+	kept        sync.Map // the directories that have been written there
 	noBaselines bool
 	fromBoot    bool // each fault is NAME:at=0s
 	onProgress  func(done, all int, marks []*lab.Scorecard)
@@ -364,12 +369,45 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 		}
 
 		if e.keep != "" && m.Grade != lab.Right {
-			if err := store(filepath.Join(e.keep, fmt.Sprintf("%s-%d-%s", c.Name, seed, d.Name)), files, run); err != nil {
+			if err := e.keepRun(e.keptDir(c, seed, d), files, run); err != nil {
 				return nil, nil, err
 			}
 		}
 	}
 	return run, marks, nil
+}
+
+// keptDir returns the directory for the logs of a misdiagnosed run.
+func (e *grader) keptDir(c cluster.FaultInfo, seed uint64, d lab.Damage) string {
+	return filepath.Join(e.keep, fmt.Sprintf("%s-%d-%s", c.Name, seed, d.Name))
+}
+
+// keepRun stores a run once, although the flags may select it several times.
+func (e *grader) keepRun(dir string, files []simlog.File, run *lab.Run) error {
+	if _, isKept := e.kept.LoadOrStore(dir, true); isKept {
+		return nil
+	}
+	return store(dir, files, run)
+}
+
+// checkKeep refuses a --keep that has the directory of one of the runs, since any of them may be misdiagnosed.
+func (e *grader) checkKeep() error {
+	if entries, _ := os.ReadDir(e.keep); len(entries) == 0 { // without --keep, or if it is missing
+		return nil
+	}
+
+	for _, p := range e.matrices {
+		for seed := p.first; seed <= p.last; seed++ {
+			for _, c := range p.cases {
+				for _, d := range p.damages {
+					if err := overwrite.CheckNew(e.keptDir(c, seed, d)); err != nil {
+						return exit.Usagef("--keep: %w", err)
+					}
+				}
+			}
+		}
+	}
+	return nil
 }
 
 // writeLogs writes files under dir and returns their paths.
@@ -379,7 +417,7 @@ func writeLogs(dir string, files []simlog.File) (paths []string, err error) {
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 			return nil, err
 		}
-		if err := os.WriteFile(path, f.Data, 0o666); err != nil {
+		if err := overwrite.WriteNew(path, f.Data, 0o666); err != nil {
 			return nil, err
 		}
 		paths = append(paths, path)
@@ -387,7 +425,9 @@ func writeLogs(dir string, files []simlog.File) (paths []string, err error) {
 	return paths, nil
 }
 
-// store writes the logs of a run and its truth.json to dir.
+const truthFile = "truth.json"
+
+// store writes the logs of a run and its truth.json to dir. It replaces no file.
 func store(dir string, files []simlog.File, run *lab.Run) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil { // a run may have no lines
 		return err
@@ -400,7 +440,7 @@ func store(dir string, files []simlog.File, run *lab.Run) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, "truth.json"), append(truth, '\n'), 0o666)
+	return overwrite.WriteNew(filepath.Join(dir, truthFile), append(truth, '\n'), 0o666)
 }
 
 // diagnoseFiles diagnoses files as analyze would. It recovers from a panic, which is graded as wrong. The extras are

@@ -68,6 +68,9 @@ unmasked, so only you can read it.`,
 			if err := inputs.Check("-o "+out, out); err != nil {
 				return err
 			}
+			if err := steps.CheckReplaceable(out); err != nil {
+				return err
+			}
 			return writePrivateFile(out, write)
 		},
 	}

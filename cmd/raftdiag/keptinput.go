@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -201,14 +202,7 @@ func (k *keptInput) save() (path string, err error) {
 		return "", k.tail.Err
 	}
 
-	path = k.path
-	if path == "" {
-		if path, err = makeRoomInCache(k.inputs); err != nil {
-			return "", err
-		}
-	}
-
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, keptFileMode)
+	f, err := k.create()
 	if err != nil {
 		return "", err
 	}
@@ -223,8 +217,24 @@ func (k *keptInput) save() (path string, err error) {
 		return "", err
 	}
 	_, err = io.Copy(f, io.MultiReader(io.LimitReader(newlines{}, k.lines-int64(kept)), k.tail.Reader()))
-	return path, err
+	return f.Name(), err
 }
+
+// create opens the file for the copy. It replaces only one that the user has named.
+func (k *keptInput) create() (*os.File, error) {
+	if k.path != "" {
+		return os.OpenFile(k.path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, keptFileMode)
+	}
+
+	path, err := makeRoomInCache(k.inputs)
+	if err != nil {
+		return nil, err
+	}
+	return overwrite.Create(path, keptFileMode)
+}
+
+// keptName matches the names that makeRoomInCache gives. A copy that the user has renamed is no longer ours to delete.
+var keptName = regexp.MustCompile(`^` + keptPrefix + `[g-z]{8}\.log$`)
 
 // makeRoomInCache returns the path for a new copy, after it has deleted all but the newest of the others. It deletes no input.
 func makeRoomInCache(inputs overwrite.Inputs) (string, error) {
@@ -243,7 +253,7 @@ func makeRoomInCache(inputs overwrite.Inputs) (string, error) {
 	}
 	var copies []os.FileInfo
 	for _, e := range entries {
-		if info, err := e.Info(); err == nil && strings.HasPrefix(e.Name(), keptPrefix) && info.Mode().IsRegular() {
+		if info, err := e.Info(); err == nil && keptName.MatchString(e.Name()) && info.Mode().IsRegular() {
 			copies = append(copies, info)
 		}
 	}

@@ -169,3 +169,22 @@ func TestCacheKeepsInputs(t *testing.T) {
 		t.Error(err, statErr)
 	}
 }
+
+func TestCacheKeepsRenamedCopy(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", home)
+	t.Setenv("HOME", home)
+
+	first := pipeThrough(t, analysis.Query{}, "", true, reportWithFinding)
+	renamed := filepath.Join(filepath.Dir(first), keptPrefix+"outage.log")
+	if err := errors.Join(os.Rename(first, renamed), os.Chtimes(renamed, time.Time{}, time.Unix(1, 0))); err != nil {
+		t.Fatal(err)
+	}
+
+	for range keptFiles {
+		pipeThrough(t, analysis.Query{}, "", true, reportWithFinding)
+	}
+	if _, err := os.Stat(renamed); err != nil {
+		t.Error(err)
+	}
+}

@@ -81,6 +81,9 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			if err := (overwrite.Inputs{Logs: inputs, Stdin: o.Stdin, Files: formats}).Check("-o "+out, steps.ScanFiles(out)...); err != nil {
 				return err
 			}
+			if err := steps.CheckOutput(out); err != nil {
+				return err
+			}
 
 			m := newMeter(cmd.ErrOrStderr(), quiet).announce(inputs, func(total int64) string {
 				return fmt.Sprintf("%s of logs need up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventCompression), out)

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
@@ -78,20 +79,27 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 		}
 	}
 
+	// The names of the logs are known only after the run.
+	if err := overwrite.CheckNew(filepath.Join(out, truthFile)); err != nil {
+		return exit.Usagef("--out: %w", err)
+	}
+
 	run, err := plan.Do(cmd.Context())
 	if err != nil {
 		return err
 	}
 
 	files := run.Logs(d)
-	if err := store(out, files, run); err != nil {
-		return err
-	}
-
-	// The whole directory would include truth.json, which is no log.
 	var logs []string
 	for _, f := range files {
 		logs = append(logs, filepath.Join(out, filepath.FromSlash(f.Name)))
+	}
+	if err := overwrite.CheckNew(logs...); err != nil {
+		return exit.Usagef("--out: %w", err)
+	}
+
+	if err := store(out, files, run); err != nil {
+		return err
 	}
 	announceLogs(cmd.ErrOrStderr(), "the logs and truth.json", out, logs)
 	return nil

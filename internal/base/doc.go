@@ -3,7 +3,7 @@
 //	eventlog           events as the log lines of the reference cluster
 //	limit              the error for input that is too large to judge
 //	majority           quorum arithmetic
-//	overwrite          the check that no output replaces an input
+//	overwrite          the checks that no output replaces an input, or a file that the user has not named
 //	privacy/secrets    the one list of the credentials and host names to remove from logs
 //	process/abort      ends the program after a fatal interrupt or a panic, and removes its temporary files
 //	process/exit       the exit codes

@@ -1,5 +1,7 @@
-// Package overwrite keeps a command from writing over its inputs. Files are compared by identity, so symbolic links, hard links and
-// other spellings of a path make no difference.
+// Package overwrite keeps a command from replacing a user's files.
+//
+// A path that the user has typed may be replaced, unless it is an input: see [Inputs.Check]. Files are compared by identity, so
+// symbolic links, hard links and other spellings of a path make no difference. A file that raftdiag names must be new: see [Create].
 package overwrite
 
 import (

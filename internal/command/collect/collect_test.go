@@ -221,6 +221,34 @@ func TestGather(t *testing.T) {
 	}
 }
 
+// The archive is named after the time, so the fake date makes its name known.
+func TestArchiveReplacesNothing(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("needs a shell")
+	}
+
+	dir := t.TempDir()
+	archive := filepath.Join(dir, "raftdiag-etcd-now.tar.gz")
+	if err := os.WriteFile(archive, []byte("earlier"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	bin := t.TempDir()
+	for name, text := range map[string]string{"date": "echo now", "ssh": "exit 1"} {
+		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+text+"\n"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	cmd := exec.Command("sh", "-c", script(t, model.Etcd, collect.Options{Way: "ssh", Nodes: []string{"m1"}}))
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	out, err := cmd.CombinedOutput()
+	if text, _ := os.ReadFile(archive); err == nil || string(text) != "earlier" {
+		t.Errorf("got the error %v, and the archive has %.20q: %s", err, text, out)
+	}
+}
+
 // A user's value is always a single shell word, whatever it contains.
 func TestWords(t *testing.T) {
 	s := script(t, model.RabbitMQ, collect.Options{Group: "a'; reboot; '", Nodes: []string{"$(reboot)"}})

@@ -132,6 +132,10 @@ $minutes minutes. It is read-only. Passwords, tokens and keys are omitted.
   writes  ${into:-$work.tar.gz}
 END
 [ -z "$only" ] || exit 0
+if [ -z "$into" ] && { [ -e "$work.tar.gz" ] || [ -L "$work.tar.gz" ]; }; then
+	echo "$work.tar.gz already exists; run the script again" >&2
+	exit 64
+fi
 mkdir "$work" || exit 1
 [ -n "$into" ] || trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
@@ -160,5 +164,5 @@ done
 wait
 [ ! -s "$work/missed.md" ] || { echo "Failed requests:"; sort -u "$work/missed.md"; } >&2
 [ -z "$into" ] || exit 0
-tar -czf "$work.tar.gz" "$work" || exit 1
+(set -C && tar -czf - "$work" >"$work.tar.gz") || exit 1
 echo "Next: raftdiag analyze $work.tar.gz" >&2

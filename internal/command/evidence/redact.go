@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -78,8 +79,14 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 			return undo(err)
 		}
 
+		file, err := overwrite.Create(name, 0o666)
+		if err != nil {
+			return undo(err)
+		}
+
 		written = append(written, name)
-		if err := os.WriteFile(name, out.Bytes(), 0o666); err != nil {
+		_, err = out.WriteTo(file)
+		if err := errors.Join(err, file.Close()); err != nil {
 			return undo(err)
 		}
 

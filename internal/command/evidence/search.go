@@ -11,10 +11,11 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 )
 
-// write puts the lines of the units into files below dir.
+// write puts the lines of the units into new files below dir.
 func (c *cutter) write(units []unit, dir string) error {
 	texts := make([]bytes.Buffer, len(c.out.sources))
 	last := make([]int32, len(c.out.sources))
@@ -38,10 +39,12 @@ func (c *cutter) write(units []unit, dir string) error {
 
 	for i, s := range c.out.sources {
 		name := filepath.Join(dir, s.path)
-		if texts[i].Len() == 0 {
+		if isCandidate := dir == c.tmp; isCandidate { // it takes the place of the previous one
 			if err := os.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
+		}
+		if texts[i].Len() == 0 {
 			continue
 		}
 
@@ -53,7 +56,7 @@ func (c *cutter) write(units []unit, dir string) error {
 		if c.masker != nil {
 			text = c.masker.Mask(text)
 		}
-		if err := os.WriteFile(name, text, 0o666); err != nil {
+		if err := overwrite.WriteNew(name, text, 0o666); err != nil {
 			return err
 		}
 

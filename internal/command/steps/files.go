@@ -16,7 +16,7 @@ import (
 
 // Out takes the files of a scan. Dir writes them into a directory.
 type Out interface {
-	// Create starts a file. It replaces any file of the same name only on Commit.
+	// Create starts a file. It replaces an earlier one of the same name only on Commit.
 	Create(name string) (File, error)
 }
 
@@ -27,7 +27,7 @@ type File interface {
 	Close() error
 }
 
-// Dir is an output directory. It is created with the first file.
+// Dir is an output directory. It is created with the first file. No file in it is replaced that [Scan] or [Judge] has not written.
 type Dir string
 
 // Create implements Out. The file has a temporary name until it is committed. Only its owner can read it, since nothing in it is masked.
@@ -50,7 +50,7 @@ type diskFile struct {
 
 func (f *diskFile) Commit() error {
 	f.done = true
-	if err := f.File.Close(); err != nil {
+	if err := errors.Join(f.File.Close(), CheckReplaceable(f.name)); err != nil {
 		return errors.Join(err, os.Remove(f.File.Name()))
 	}
 	return os.Rename(f.File.Name(), f.name)

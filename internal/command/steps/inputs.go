@@ -2,9 +2,13 @@ package steps
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 )
 
 // ScanFiles returns the paths of the files in dir that are named like those of a scan. [Scan] may replace them.
@@ -16,6 +20,40 @@ func ScanFiles(dir string) (paths []string) {
 		}
 	}
 	return paths
+}
+
+// scanName matches the names of the files that [Scan] writes, which have a hash of their log's path.
+var scanName = regexp.MustCompile(`\.[0-9a-f]{12}\.`)
+
+// CheckOutput returns a usage error if a scan into dir could replace a file that no scan has written.
+func CheckOutput(dir string) error {
+	for _, path := range ScanFiles(dir) {
+		if !scanName.MatchString(filepath.Base(path)) {
+			continue
+		}
+		if err := CheckReplaceable(path); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CheckReplaceable returns a usage error if path is a file with content that no version of [Scan] or [Judge] has written.
+func CheckReplaceable(path string) error {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return nil
+	}
+
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+
+	if _, err := fmt.Fscanf(f, fileHead, new(int)); err != nil {
+		return exit.Usagef("%s already exists, and is not a file of scan or judge (hint: choose another path, or remove it first)", path)
+	}
+	return nil
 }
 
 // InputFiles returns the paths that [Judge] and [Merge] may read for the scans in dirs: the files of the scans, and the scanned logs.

@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
@@ -133,7 +134,7 @@ func outputPath(dir string, r *gotest.Run) string {
 func unusedPath(base, extension string) string {
 	path := base + extension
 	for n := 2; ; n++ {
-		if _, err := os.Stat(path); err != nil {
+		if _, err := os.Lstat(path); err != nil {
 			return path
 		}
 		path = fmt.Sprintf("%s.%d%s", base, n, extension)
@@ -142,7 +143,7 @@ func unusedPath(base, extension string) string {
 
 // createPrivate creates a file that only its owner can read, also after it is moved out of its folder. The output in it is not masked.
 func createPrivate(path string) (*os.File, error) {
-	return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	return overwrite.Create(path, 0o600)
 }
 
 // save writes a run to a file.

@@ -2,10 +2,12 @@ package rusttrace
 
 import (
 	"cmp"
+	"crypto/rand"
 	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/trace/leftover"
 	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
@@ -46,9 +48,9 @@ func unlinkFromBuild(path string) error {
 		return err
 	}
 
-	copied := path + ".raftdiag"
+	copied := path + ".raftdiag-" + rand.Text()
 	defer os.Remove(copied)
-	if err := os.WriteFile(copied, content, info.Mode()); err != nil {
+	if err := overwrite.WriteNew(copied, content, info.Mode()); err != nil {
 		return err
 	}
 	return os.Rename(copied, path)

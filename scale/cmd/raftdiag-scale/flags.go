@@ -6,14 +6,12 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/apache/beam/sdks/v2/go/pkg/beam/runners"
 
 	"github.com/raftdiag/raftdiag/fetch"
-	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/scale"
 )
@@ -75,9 +73,6 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 	if err := checkFlags(job); err != nil {
 		return job, false, err
 	}
-	if err := checkOutput(job, *format); err != nil {
-		return job, false, err
-	}
 	if *format != "" {
 		if job.Format, err = os.ReadFile(*format); err != nil {
 			return job, false, err
@@ -86,20 +81,6 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 	job.Kafka.Brokers = strings.FieldsFunc(*brokers, func(r rune) bool { return r == ',' })
 	job.Kafka.Range, err = fetch.ParseRange(*since, *until, time.Now())
 	return job, verbose, err
-}
-
-// checkOutput rejects a local output directory in which a file of the report would replace an input.
-func checkOutput(job scale.Job, formatFile string) error {
-	if job.Output == "" {
-		return nil
-	}
-
-	var paths []string
-	for _, name := range []string{scale.ReportFile, scale.FullFile, scale.PageFile, scale.SummaryFile, scale.VerdictFile} {
-		paths = append(paths, filepath.Join(job.Output, name))
-	}
-	inputs := overwrite.Inputs{Logs: job.Files, Files: []string{formatFile, job.Kafka.Properties}}
-	return inputs.Check("--output "+job.Output, paths...)
 }
 
 // checkFlags rejects flags that would have no effect, or lead to an exit code that is not a verdict on the logs.
