@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -29,7 +30,7 @@ import (
 
 const (
 	keepOff      = "off"     // the value of --keep-input that keeps nothing
-	keptBytes    = 256 << 20 // of the newest input
+	keptBytes    = 256 << 20 // of the newest input, for a copy in the cache folder
 	keptFiles    = 3         // in the cache folder
 	keptPrefix   = "pipe-"
 	keptFileMode = 0o600
@@ -85,7 +86,13 @@ func keepInput(q *analysis.Query, path string, isOnTerminal bool) (*keptInput, e
 		return nil, nil
 	}
 
-	tail, err := spool.NewTail("", keptBytes)
+	// A pipe has no other copy, so a user who asks for one gets all of it.
+	limit := int64(keptBytes)
+	if path != "" {
+		limit = math.MaxInt64
+	}
+
+	tail, err := spool.NewTail("", limit)
 	if err != nil {
 		return nil, err
 	}

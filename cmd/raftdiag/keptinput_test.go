@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/redact"
 )
@@ -186,5 +187,24 @@ func TestCacheKeepsRenamedCopy(t *testing.T) {
 	}
 	if _, err := os.Stat(renamed); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestNamedCopyIsWhole(t *testing.T) {
+	sweep.OnlyFull(t)
+	const first = "the first line\n"
+	path := filepath.Join(t.TempDir(), "kept.log")
+	q := analysis.Query{Inputs: []string{"-"}, Stdin: io.MultiReader(strings.NewReader(first), io.LimitReader(newlines{}, keptBytes+1<<20))}
+	kept, err := keepInput(&q, path, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer kept.discard()
+
+	if _, err := io.Copy(io.Discard, q.Stdin); err != nil {
+		t.Fatal(err)
+	}
+	if kept.tail.IsCut {
+		t.Errorf("the first %d bytes were dropped", kept.tail.Dropped)
 	}
 }
