@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
@@ -304,6 +305,10 @@ func (l *Logs) hasPaperNames(source string) bool {
 // listEventless returns the inputs of which no line is judged.
 func listEventless(r *parser.Result) (sources []string) {
 	for _, in := range slices.Concat(r.Inputs, r.PassedOver) {
+		if in.Format == ownoutput.Format {
+			continue
+		}
+
 		// A single line without a node, such as a banner, matches some rule by chance and says nothing of the log's node.
 		isChanceMatch := in.Node == nil && in.Events == 1
 		if in.Events == 0 || r.IsLeftOut(in.Source) || isChanceMatch {

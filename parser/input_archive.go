@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
@@ -24,7 +25,7 @@ type archive struct {
 // replaced by the logs in it, and an export is converted to lines.
 func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []*source {
 	r.desk = intake.New(intake.Ordinary())
-	r.desk.Plain = beginsWithOutput
+	r.desk.Plain = func(head []byte) bool { return beginsWithOutput(head) || ownoutput.Begins(head) }
 	var out []*source
 	for _, s := range all {
 		var found *intake.Found
@@ -53,14 +54,14 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 		var refusal *intake.Refusal
 		switch {
 		case errors.As(err, &refusal):
-			s.err = fmt.Errorf("read %s: %w", s.name, err)
+			s.err, s.isDamaged = fmt.Errorf("read %s: %w", s.name, err), refusal.HidesText()
 			out = append(out, s)
 		case err != nil || found == nil: // plain text; other errors surface when it is read
 			out = append(out, s)
 		case !found.Archive:
 			s.log = found.Logs[0]
 			if found.Err != nil {
-				s.err = fmt.Errorf("read %s: %w", s.name, found.Err)
+				s.err, s.isDamaged = fmt.Errorf("read %s: %w", s.name, found.Err), true
 			}
 			out = append(out, s)
 		default:

@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -50,7 +51,7 @@ type block struct {
 	markers       []int32     // IDs of the system markers found in it
 	hasServerText bool        // see guess.Reader.IsServerText
 	outputs       []lineRange // of status commands
-	diagnostics   []lineRange // of the Rust compiler
+	diagnostics   []lineRange // of the Rust compiler, and of raftdiag
 	routine       lineSet     // see hasNoError
 
 	reading    *meaning.Reading
@@ -235,7 +236,10 @@ func (f *blockReader) inspect(s []byte, src *source) {
 	src.sniffed += int64(len(s))
 }
 
+// readError words the error of a source, and marks the source if that shows it to be damaged.
 func readError(src *source, err error) error {
+	src.isDamaged = src.kind != intake.Unpacked
+
 	switch {
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return fmt.Errorf("read %s: the %s data is truncated; the readable part was used (hint: copy the file again)", src.name, src.kind)
@@ -382,6 +386,9 @@ func (b *block) parse(p *reader) {
 			continue
 		}
 		if mayBeOfCargo(line) && (isRustcHead(line) && b.skipRustcDiagnostic(&rest) || isOfLibtest(line)) {
+			continue
+		}
+		if ownoutput.MayOpen(line) && b.skipOwnLines(offset, &rest) {
 			continue
 		}
 		if b.damage != NoDamage || ascii.HasSuffix(line, "…") {

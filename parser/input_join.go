@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"math/bits"
 
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -176,7 +177,7 @@ func lastRecordEnd(data []byte, export bool) int {
 		return end
 	}
 
-	end = min(openRustcDiagnostic(data), openPinoRecord(data), openPrintedFields(data))
+	end = min(openRustcDiagnostic(data), openPinoRecord(data), openPrintedFields(data), ownoutput.Unfinished(data))
 	for end > 0 {
 		start := bytes.LastIndexByte(data[:end-1], '\n') + 1
 		if !isContinued(data[start : end-1]) {

@@ -85,7 +85,7 @@ type source struct {
 	described              *Described   // the formats by which it is read
 	statusSystem           model.System // the system of its status outputs
 	outputs                []lineRange  // the lines of its status outputs
-	diagnostics            []lineRange  // those of the Rust compiler, as far as a survey reads
+	diagnostics            []lineRange  // those of the Rust compiler and of raftdiag, as far as a survey reads
 	routine                lineSet      // see hasNoError
 	err                    error
 	coverage               *Coverage // of its first lines; set if few lines were recognised
@@ -94,6 +94,7 @@ type source struct {
 	cutWidth      int  // see findDamage
 	hasOwnRaft    bool // see meaning.Reading.HasOwnRaft
 	isOnLibrary   bool // see meaning.Reading.IsOnLibrary
+	isDamaged     bool // err is that of a cut or corrupt file
 	isSkipped     bool // it is the log of another program; see passOver
 	hasBystanders bool // other programs write in it too; see markBystanders
 

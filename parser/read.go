@@ -62,8 +62,8 @@ type Options struct {
 // A Result holds everything that Read learned apart from the events.
 type Result struct {
 	Inputs []model.Input
-	// PassedOver are the files that were skipped because they are not logs of Raft servers. Files inside archives are not
-	// listed.
+	// PassedOver are the files that were skipped because they are not logs of Raft servers. Of those inside archives, only
+	// raftdiag's own outputs are listed.
 	PassedOver []model.Input
 	// Notes are warnings with hints, for example about unattributed lines or logs that do not overlap in time.
 	Notes []string
@@ -89,6 +89,9 @@ type Result struct {
 
 	masker     *Masker // see [Result.Masker]
 	maskerOnce sync.Once
+
+	ownOutputs []string // the names of the files that raftdiag has written, which are no sources
+	damaged    []string // see AddDamaged
 
 	hasServer   bool // some log proves to be that of a Raft server
 	hasExactLog bool // exact rules read the Raft lines of some source
@@ -116,7 +119,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, applyRename(o.Rename, res.openSegments(expand(inputs, o.Held...))), &o)
-	all, err := res.skip(all, o.Skip)
+	all, err := res.skip(res.dropOwnOutputs(all), o.Skip)
 	if err != nil {
 		return nil, errors.Join(err, res.Close())
 	}

@@ -47,6 +47,7 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 	for _, s := range all {
 		r.Inputs = append(r.Inputs, r.input(s, cancelled))
 	}
+	r.listOwnOutputs()
 
 	r.Notes = slices.Concat(r.Notes, r.mappingNotes(all), r.readingNotes())
 	for i, s := range all {

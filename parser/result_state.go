@@ -25,6 +25,8 @@ type State struct {
 	Streams  []StreamState
 	Archives []ArchiveState `json:",omitempty"`
 	Notes    []string       `json:",omitempty"` // on copies of pipes
+
+	OwnOutputs []string `json:",omitempty"` // the names of the skipped outputs of raftdiag
 }
 
 // A SourceState is the serialisable form of one source.
@@ -70,6 +72,7 @@ type SourceState struct {
 	BadStatements []BadStatement              `json:",omitempty"`
 	Flawed        flawedEvents                `json:",omitzero"`
 	OwnNote       string                      `json:",omitempty"`
+	IsDamaged     bool                        `json:",omitempty"`
 	Error         string                      `json:",omitempty"`
 	Seen          *Coverage                   `json:",omitempty"`
 }
@@ -164,7 +167,7 @@ func (r *Result) Turns() []Turn {
 
 // State returns the serialisable form of r.
 func (r *Result) State() *State {
-	out := &State{}
+	out := &State{OwnOutputs: r.ownOutputs}
 	archives := map[*archive]int{}
 	for _, h := range r.archives {
 		a := ArchiveState{Name: h.name, Form: h.found.Form, Passed: h.found.Passed}
@@ -224,7 +227,7 @@ func (s *source) state(res *resolver) SourceState {
 	}
 
 	if s.err != nil {
-		x.Error = s.err.Error()
+		x.Error, x.IsDamaged = s.err.Error(), s.isDamaged
 	}
 
 	if s.coverage != nil {
@@ -383,8 +386,10 @@ func Join(states []*State, formats *Described, text func(source string, line int
 			}
 		}
 		notes = append(notes, st.Notes...)
+		r.ownOutputs = append(r.ownOutputs, st.OwnOutputs...)
 	}
 
+	slices.SortFunc(r.ownOutputs, comparePaths)
 	slices.SortStableFunc(all, func(a, b *source) int { return comparePaths(a.name, b.name) })
 	slices.SortStableFunc(r.archives, func(a, b *archive) int { return comparePaths(a.name, b.name) })
 	for _, st := range streams(all) {
@@ -436,7 +441,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		s.dayOrder = stamp.AmbiguousOrder
 	}
 	if x.Error != "" {
-		s.err = errors.New(x.Error)
+		s.err, s.isDamaged = errors.New(x.Error), x.IsDamaged
 	}
 
 	last := mark{}

@@ -96,12 +96,20 @@ func (r *Result) FailedStart(source string) int64 {
 	return s.originalLine(s.coverage.LastError)
 }
 
-// Incomplete returns the logs about Raft, and the archives, that could not be read to
-// their end.
+// AddDamaged adds inputs that the caller has found, and could not read. Each needs its Error.
+func (r *Result) AddDamaged(inputs ...model.Input) {
+	for _, in := range inputs {
+		r.Inputs, r.damaged = append(r.Inputs, in), append(r.damaged, in.Source)
+	}
+}
+
+// Incomplete returns the logs about Raft, the damaged files and the archives that could not be read to their end.
 func (r *Result) Incomplete() []string {
-	var names []string
+	names := slices.Clone(r.damaged)
 	for _, in := range r.Inputs {
-		if in.Error != nil && in.Events > 0 {
+		// What is readable of a damaged file may be too little to show whose log it is.
+		s := r.sources[in.Source]
+		if in.Error != nil && (in.Events > 0 || s != nil && s.isDamaged) {
 			names = append(names, in.Source)
 		}
 	}

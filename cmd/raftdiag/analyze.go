@@ -17,6 +17,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/export"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
@@ -439,12 +440,12 @@ func allAbsent(inputs []string) bool {
 	})
 }
 
-// warn prints the first few input errors, a count of the rest, and the notes.
+// warn prints the first few input errors, a count of the rest, the skipped outputs of raftdiag, and the notes.
 func warn(w io.Writer, inputs []model.Input, notes []string) {
 	const maxListed = 3
 	bad := 0
 	for _, in := range inputs {
-		if in.Error == nil || in.IsPassedOver {
+		if in.Error == nil || in.IsPassedOver || in.Format == ownoutput.Format {
 			continue
 		}
 		bad++
@@ -458,8 +459,22 @@ func warn(w io.Writer, inputs []model.Input, notes []string) {
 		fmt.Fprintf(w, "raftdiag: warning: %d more inputs have errors (analyze --full lists them)\n", bad-maxListed)
 	}
 
+	warnOfOwnOutputs(w, inputs)
 	for _, n := range notes {
 		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(secrets.Hide(n)))
+	}
+}
+
+// warnOfOwnOutputs names the inputs that were skipped because raftdiag has written them.
+func warnOfOwnOutputs(w io.Writer, inputs []model.Input) {
+	var own []string
+	for _, in := range inputs {
+		if in.Format == ownoutput.Format {
+			own = append(own, in.Source)
+		}
+	}
+	if len(own) > 0 {
+		fmt.Fprintf(w, "raftdiag: skipped raftdiag's own output: %s\n", report.Safe(secrets.Hide(strings.Join(own, ", "))))
 	}
 }
 

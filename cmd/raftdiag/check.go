@@ -109,7 +109,7 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("no such file: %s", report.Safe(strings.Join(inputs, ", ")))}
 	}
 	if !f.quiet {
-		warn(cmd.ErrOrStderr(), logs.Inputs, nil) // the notes are about a diagnosis, or repeat the findings
+		warn(cmd.ErrOrStderr(), slices.Concat(logs.Inputs, logs.PassedOver), nil) // the notes are about a diagnosis, or repeat the findings
 	}
 
 	o := renderOptions(cmd.OutOrStdout(), f.color)

@@ -93,7 +93,7 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	}
 	defer r.Close()
 
-	warn(stderr, r.Inputs, r.Notes)
+	warn(stderr, slices.Concat(r.Inputs, r.PassedOver), r.Notes)
 	slices.SortStableFunc(spools, func(a, b *eventSpool) int { return a.order - b.order })
 	var count int64
 	err = buffered(stdout, func(w io.Writer) error {

@@ -283,6 +283,7 @@ func coverage(ctx context.Context, inputs []string, o parser.Options, showsPaylo
 	}
 	defer logs.Close()
 
+	warnOfOwnOutputs(stderr, slices.Concat(logs.Inputs, logs.PassedOver))
 	list := logs.Cover(ctx, 0)
 	p := page{width: pageWidth(stdout)}
 	known := false

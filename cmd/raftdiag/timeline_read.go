@@ -78,7 +78,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	}
 	defer logs.Close()
 	defer interrupt.KillOnInterrupt(ctx)()
-	warn(x.warnings, logs.Inputs, logs.Notes)
+	warn(x.warnings, slices.Concat(logs.Inputs, logs.PassedOver), logs.Notes)
 
 	all := logs.Timelines
 	if _, isOfStress := logs.StagedFaults(); !isOfStress && len(all.Groups())+len(all.Speakers())+len(all.Answers()) == 0 {

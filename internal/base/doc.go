@@ -4,6 +4,7 @@
 //	limit              the error for input that is too large to judge
 //	majority           quorum arithmetic
 //	overwrite          the checks that no output replaces an input, or a file that the user has not named
+//	ownoutput          recognises raftdiag's own saved output, which is no log
 //	privacy/secrets    the one list of the credentials and host names to remove from logs
 //	process/abort      ends the program after a fatal interrupt or a panic, and removes its temporary files
 //	process/exit       the exit codes

@@ -143,6 +143,9 @@ type Refusal struct{ Why, Hint string }
 
 func (r *Refusal) Error() string { return r.Why + " (hint: " + r.Hint + ")" }
 
+// HidesText reports whether text is lost with the refused input. An empty file has none, and what seems to be in UTF-32 may be binary.
+func (r *Refusal) HidesText() bool { return r != errOnlyMark && r != errEncoding }
+
 // An archiveLimitError reports that a limit shared by all members of an archive was exceeded.
 type archiveLimitError struct{ *Refusal }
 

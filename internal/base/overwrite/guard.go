@@ -9,10 +9,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 )
 
@@ -160,27 +160,13 @@ func (s *search) isTarget(info fs.FileInfo) bool {
 	return slices.ContainsFunc(s.targets, func(target fs.FileInfo) bool { return os.SameFile(target, info) })
 }
 
-// ownHead matches the start of what raftdiag has written. Event lines are logs, and do not match. Neither does text, which quotes
-// logs and is read as one.
-var ownHead = regexp.MustCompile(`^(?:` + strings.Join([]string{
-	`raftdiag steps \d+\n`,        // of scan and judge
-	`\{\s*"schema":\s*"raftdiag/`, // JSON
-	`\{\s*"\$schema":\s*"[^"]*sarif(?s:.*)"name":\s*"raftdiag"`,
-	`<\?xml [^>]*>\s*<testsuites name="raftdiag"`,
-	`<!doctype html>(?s:.*)<title>raftdiag</title>`,
-	`## (?:DOWN|IMPAIRED|RECOVERED|OK|UNKNOWN|UNSAFE|NOTHING READ|NO RAFT) · `, // Markdown
-}, "|") + `)`)
-
 func isEarlierOutput(path string) bool {
 	f, err := os.Open(path)
 	if err != nil {
 		return false
 	}
 	defer f.Close()
-
-	head := make([]byte, 512)
-	n, _ := io.ReadFull(f, head) // a short or unreadable file does not match
-	return ownHead.Match(head[:n])
+	return ownoutput.Is(f)
 }
 
 // IsSame reports whether two paths lead to one file, which need not exist yet.

@@ -52,6 +52,7 @@ type Query struct {
 	Module     gotest.Module // under test; the only source that is quoted
 	Started    time.Time     // when run started its command; otherwise zero
 	Notes      []string      // for the report
+	Damaged    []model.Input // files among the inputs that are no logs and could not be read, such as a JUnit report that was cut
 	Refusals   []string      // notes about input that is left unread; they come first, since the first screen shows only one
 
 	UnreadFailure string // the message of a failed test whose output has no Raft lines
@@ -112,6 +113,7 @@ func Read(ctx context.Context, q Query) (*Logs, error) {
 		return nil, err
 	}
 
+	l.AddDamaged(q.Damaged...)
 	l.Notes = slices.Concat(q.Refusals, l.Notes, notes, q.Notes)
 	return &Logs{Logs: l, Timelines: l.Timelines}, nil
 }

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/internal/base/text/moment"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
@@ -109,6 +110,12 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	}
 	f.flush()
 	unread := logs.Unreadable()
+	for _, in := range slices.Concat(logs.Inputs, logs.PassedOver) {
+		if in.Format == ownoutput.Format {
+			unread = append(unread, errors.New(*in.Error))
+		}
+	}
+
 	switch {
 	case ctx.Err() != nil:
 		return "", ctx.Err()

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
@@ -92,7 +93,7 @@ func (in *logs) listWithoutStatements() (sources []string) {
 	}
 
 	for _, input := range slices.Concat(in.read.Inputs, in.read.PassedOver) {
-		if !slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.source == input.Source }) {
+		if input.Format != ownoutput.Format && !slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.source == input.Source }) {
 			sources = append(sources, input.Source)
 		}
 	}

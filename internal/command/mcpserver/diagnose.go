@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
@@ -166,6 +167,9 @@ func listFindings(a *model.Answer) (rows []string) {
 // listInputs returns a row for each log with Raft lines, and one that counts the others.
 func listInputs(r *reading, shown *model.Report) (rows []string) {
 	for _, in := range shown.Inputs {
+		if in.Format == ownoutput.Format {
+			rows = append(rows, report.Safe(in.Source+", skipped: raftdiag's own output"))
+		}
 		if in.Events == 0 {
 			continue
 		}

@@ -63,7 +63,12 @@ func (d *Diagnosis) merge() *model.Report {
 			all.Groups = append(all.Groups, g)
 		}
 
-		all.Inputs, all.Harmless = append(all.Inputs, r.Inputs...), append(all.Harmless, r.Harmless...)
+		// Each run's report lists the damaged inputs.
+		inputs := slices.DeleteFunc(slices.Clone(r.Inputs), func(in model.Input) bool {
+			isSame := func(other model.Input) bool { return other.Source == in.Source }
+			return slices.ContainsFunc(d.q.Damaged, isSame) && slices.ContainsFunc(all.Inputs, isSame)
+		})
+		all.Inputs, all.Harmless = append(all.Inputs, inputs...), append(all.Harmless, r.Harmless...)
 		all.RoutineNotes, all.UnreadNotes = append(all.RoutineNotes, r.RoutineNotes...), append(all.UnreadNotes, r.UnreadNotes...)
 		note(run.note)
 		for _, n := range r.Notes {

@@ -143,7 +143,7 @@ func withReport(result report.FailedRun, r savedRun, j judgedRun) report.FailedR
 		result.Logs, result.Arguments = j.trace, shell.Files(j.trace)
 	} else if j.trace != "" {
 		result.Logs, result.Arguments = j.trace, "--test-outcome "+string(j.Outcome)+" "+shell.Files(j.trace)
-		if _, output := splitTestOutput([]string{j.trace, r.path}); output != "" && j.Failure != nil {
+		if _, output, _ := splitTestOutput([]string{j.trace, r.path}); output != "" && j.Failure != nil {
 			result.Arguments += " " + shell.Files(output)
 		}
 	}

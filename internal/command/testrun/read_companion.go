@@ -25,7 +25,7 @@ func TakeTestOutput(q *analysis.Query) error {
 		return err
 	}
 
-	traces, output := splitTestOutput(q.Inputs)
+	traces, output, own := splitTestOutput(q.Inputs)
 	if len(traces) == 0 || output == "" {
 		return nil
 	}
@@ -41,7 +41,7 @@ func TakeTestOutput(q *analysis.Query) error {
 		return fmt.Errorf("read %s: %w", output, err)
 	}
 
-	q.Inputs, q.TestOutput = traces, output
+	q.Inputs, q.TestOutput = slices.Concat(traces, own), output
 	r := runOfTrace(runs, traces[0])
 	if r == nil {
 		q.Notes = append(q.Notes, output+" was ignored: it does not show which test run wrote the trace (hint: pass the output of that run only)")
@@ -55,19 +55,23 @@ func TakeTestOutput(q *analysis.Query) error {
 	return nil
 }
 
-// splitTestOutput returns nothing unless each input is a trace, or the only output of go test.
-func splitTestOutput(inputs []string) (traces []string, output string) {
+// splitTestOutput returns nothing unless each input is a trace, the only output of go test, or an output of raftdiag.
+func splitTestOutput(inputs []string) (traces []string, output string, own []string) {
 	files := slices.DeleteFunc(parser.Find(inputs), func(f parser.File) bool {
 		return filepath.Base(f.Name) == stacks.RecordFile || filepath.Base(f.Name) == stacks.FailureFile
 	})
 	if len(files) < 2 {
-		return nil, ""
+		return nil, "", nil
 	}
 
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
+		if isOwnOutput(f) {
+			own = append(own, f.Name)
+			continue
+		}
 		if !isUnlabelledFile(f) {
-			return nil, ""
+			return nil, "", nil
 		}
 		head, tail := sniff(f.Name)
 		switch isOutput, hasEvents := isTestOutput(head, tail), hasEventLine(head); {
@@ -76,10 +80,10 @@ func splitTestOutput(inputs []string) (traces []string, output string) {
 		case isOutput && !hasEvents && output == "":
 			output = f.Name
 		default:
-			return nil, ""
+			return nil, "", nil
 		}
 	}
-	return traces, output
+	return traces, output, own
 }
 
 func isUnlabelledFile(f parser.File) bool { return f.Err == nil && !f.Pipe && f.Label == "" }

@@ -1,10 +1,13 @@
 package testrun
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -18,10 +21,11 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// junitInputs are the inputs of a command, divided into the JUnit reports of test runners and the rest. raftdiag's own reports are left out.
+// junitInputs are the inputs of a command, divided into the JUnit reports of test runners and the rest.
 type junitInputs struct {
 	reports []string // that are named, or lie in folders without logs
 	beside  []string // that lie in the folders of others, among logs
+	own     []string // raftdiag's own, if they are named
 	others  []string
 }
 
@@ -35,10 +39,13 @@ func findJUnit(inputs []string, formats *parser.Described) (in junitInputs) {
 				head, _ = sniff(f.Name)
 			}
 
-			if !gotest.IsJUnit(head) {
-				rest = append(rest, f.Name)
-			} else if !gotest.IsOwnJUnit(head) {
+			switch {
+			case gotest.IsOwnJUnit(head):
+				in.own = append(in.own, f.Name)
+			case isReport(f.Name, head):
 				in.reports = append(in.reports, f.Name)
+			default:
+				rest = append(rest, f.Name)
 			}
 		}
 
@@ -49,16 +56,41 @@ func findJUnit(inputs []string, formats *parser.Described) (in junitInputs) {
 	}
 
 	for _, name := range parser.FindXML(inputs) {
-		if head, _ := sniff(name); gotest.IsJUnit(head) && !gotest.IsOwnJUnit(head) && !slices.Contains(in.reports, name) {
+		if head, _ := sniff(name); isReport(name, head) && !gotest.IsOwnJUnit(head) && !slices.Contains(in.reports, name) {
 			in.beside = append(in.beside, name)
 		}
 	}
 
 	// Maven writes a summary in text beside each report.
 	if len(in.beside) > 0 && !mayHaveRaftLines(in.others, formats) {
-		return junitInputs{reports: slices.Concat(in.reports, in.beside)}
+		return junitInputs{reports: slices.Concat(in.reports, in.beside), own: in.own}
 	}
 	return in
+}
+
+// reportName matches the usual names of JUnit reports, such as junit.xml, TEST-RaftTest.xml and results.xml.gz.
+var reportName = regexp.MustCompile(`(?i)(junit|test|report|result).*\.xml`)
+
+// isReport reports whether a file that begins with head is a JUnit report, or what is left of one. A runner that is killed may
+// leave nothing, or less than the root.
+func isReport(name string, head []byte) bool {
+	switch {
+	case gotest.IsJUnit(head):
+		return true
+	case !strings.Contains(strings.ToLower(name), ".xml"), head == nil, gotest.HasRoot(head):
+		return false
+	case len(head) == 0 && isStandardOutput(name): // as in -o junit >logs/report.xml
+		return false
+	}
+
+	isCutProlog := gotest.IsProlog(head) || len(bytes.Trim(head, "\x00 \r\n")) == 0
+	return isCutProlog && reportName.MatchString(filepath.Base(name)) || bytes.Contains(head, []byte("<testsuite"))
+}
+
+func isStandardOutput(name string) bool {
+	named, _ := os.Stat(name)
+	open, _ := os.Stdout.Stat()
+	return os.SameFile(named, open) // false if either is unknown
 }
 
 // mayHaveRaftLines reports whether inputs must be read as logs. It stops at the first event.
@@ -84,27 +116,35 @@ func mayHaveRaftLines(inputs []string, formats *parser.Described) bool {
 	return err != nil || res.Close() != nil || ctx.Err() != nil
 }
 
-// takeJUnit removes from the inputs the JUnit reports that cannot be split into tests: raftdiag's own, and any beside logs. Those
-// then supply only the outcome.
+// takeJUnit removes from the inputs the JUnit reports beside logs, which cannot be split into tests. They then supply only the outcome.
+// raftdiag's own reports stay, for the reader to name them as skipped.
 func takeJUnit(q *analysis.Query) error {
 	in := findJUnit(q.Inputs, q.Formats)
 	switch {
 	case len(in.reports) == 0 && len(in.others) == 0 && len(q.Inputs) > 0:
 		return exit.Usagef("%s: %v", q.Inputs[0], gotest.ErrOwnReport)
 	case len(in.others) == 0:
+		if err := refuseRootless(q, in.reports); err != nil {
+			return err
+		}
+
 		isAll := slices.EqualFunc(parser.Find(q.Inputs), in.reports, func(f parser.File, name string) bool { return f.Name == name })
 		if !isAll {
-			q.Inputs = in.reports
+			q.Inputs = slices.Concat(in.reports, in.own)
 		}
 		return nil
 	}
 
-	q.Inputs = in.others
+	q.Inputs = slices.Concat(in.others, in.own)
 	if len(in.reports)+len(in.beside) == 0 {
 		return nil
 	}
-	if len(testOutputs(in.others)) > 0 { // a console has the same tests
-		noteUnread(q, in.beside, "was skipped", "were skipped")
+	if consoles, _ := testOutputs(in.others); len(consoles) > 0 { // they have the same tests
+		whole := slices.DeleteFunc(slices.Concat(in.beside, in.reports), func(name string) bool {
+			_, isWhole := readBeside(q, name)
+			return !isWhole
+		})
+		noteUnread(q, whole, "was skipped", "were skipped")
 		return nil
 	}
 
@@ -120,14 +160,29 @@ func takeJUnit(q *analysis.Query) error {
 	return nil
 }
 
+// refuseRootless returns the error of the first report that is too damaged to be recognised as one when it is read.
+func refuseRootless(q *analysis.Query, reports []string) error {
+	for _, name := range reports {
+		if head, _ := sniff(name); !gotest.IsJUnit(head) {
+			_, err := readReport(q, name)
+			return err
+		}
+	}
+	return nil
+}
+
 // readFailuresBeside returns the failed tests of reports that the user has not named. One that passed may be about other logs,
 // and must not excuse their stall.
 func readFailuresBeside(q *analysis.Query, reports []string) (failed []*gotest.Run) {
 	var used, skipped []string
 	for _, name := range reports {
-		runs, err := readReport(q, name)
+		runs, isWhole := readBeside(q, name)
+		if !isWhole {
+			continue
+		}
+
 		runs = gotest.Failed(runs)
-		if err != nil || len(runs) == 0 || isOutdated(name, q.Started) || q.GivenOutcome != model.NoTest {
+		if len(runs) == 0 || isOutdated(name, q.Started) || q.GivenOutcome != model.NoTest {
 			skipped = append(skipped, name)
 			continue
 		}
@@ -137,6 +192,18 @@ func readFailuresBeside(q *analysis.Query, reports []string) (failed []*gotest.R
 	noteUnread(q, used, "gave only the failure of its tests", "gave only the failures of their tests")
 	noteUnread(q, skipped, "was skipped", "were skipped")
 	return failed
+}
+
+// readBeside returns the tests of a report that lies among logs. A damaged one may have had a failure, so it becomes an input of q
+// that was not read to its end. One that an earlier run has left is of no interest.
+func readBeside(q *analysis.Query, name string) (runs []*gotest.Run, isWhole bool) {
+	runs, err := readReport(q, name)
+	if err != nil && !isOutdated(name, q.Started) {
+		q.Damaged = append(q.Damaged, model.Input{Source: name, Format: "JUnit XML", Error: new(err.Error())})
+		q.Refusals = append(q.Refusals, name+" is a damaged JUnit report (hint: let the runner finish it, or remove it)")
+		return nil, false
+	}
+	return runs, true
 }
 
 // noteUnread names the reports whose output is not diagnosed, with one of two predicates.
@@ -176,15 +243,19 @@ func isOutdated(report string, started time.Time) bool {
 
 // readReport returns the tests of a JUnit report, with their failures.
 func readReport(q *analysis.Query, name string) ([]*gotest.Run, error) {
+	unreadable := func(err error) error {
+		return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("read %s: %w", name, err)}
+	}
+
 	text, release, err := spool.OpenUnpacked(name)
 	if err != nil {
-		return nil, err
+		return nil, unreadable(gotest.Damaged(err))
 	}
 	defer release()
 
-	runs, err := gotest.Read(io.NewSectionReader(text, 0, text.Size()))
+	runs, err := gotest.ReadJUnit(io.NewSectionReader(text, 0, text.Size()))
 	if err != nil {
-		return nil, exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("read %s: %w", name, err)}
+		return nil, unreadable(err)
 	}
 	for _, r := range gotest.Failed(runs) {
 		r.Failure = explainFailure(q, analysis.Output{Name: name, Text: text}, r, "")

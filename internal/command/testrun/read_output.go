@@ -30,6 +30,7 @@ func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string)
 		}
 	}
 
+	var own []string
 	isCut := false
 	if slices.Equal(q.Inputs, []string{"-"}) {
 		copied, err := copyPipedTests(ctx, q)
@@ -43,7 +44,9 @@ func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string)
 		q.Stdin = copied.Reader()
 		ctx = context.WithoutCancel(ctx) // an interrupt only stops the reading, which is done
 	} else {
-		for _, name := range testOutputs(q.Inputs) {
+		var names []string
+		names, own = testOutputs(q.Inputs)
+		for _, name := range names {
 			text, closeText, err := spool.OpenUnpacked(name)
 			if err != nil {
 				return nil, release, nil // the normal read reports the error
@@ -55,6 +58,11 @@ func DiagnoseOutputs(ctx context.Context, q *analysis.Query, evidenceOut string)
 	d, err = diagnoseRuns(ctx, q, outputs, evidenceOut)
 	if d != nil && isCut {
 		d.Report.Notes = slices.Insert(d.Report.Notes, 0, cutNote)
+	}
+	if d != nil {
+		for _, name := range own {
+			d.Report.Inputs = append(d.Report.Inputs, parser.SkippedOutput(name))
+		}
 	}
 	return d, release, err
 }
@@ -84,7 +92,8 @@ func DiagnoseLogs(ctx context.Context, logs *analysis.Logs, q *analysis.Query, e
 func endsLikeTests(logs *analysis.Logs, inputs []string) bool {
 	const lastLines = 64 // packages without tests may follow the last result
 
-	files, in := parser.Find(inputs), logs.Inputs[0]
+	in := logs.Inputs[0]
+	files := slices.DeleteFunc(parser.Find(inputs), isOwnOutput)
 	if len(files) != 1 || files[0].Label != "" {
 		return false
 	}
@@ -142,9 +151,7 @@ func (d *Diagnosis) reportNoRaft(outputs []analysis.Output, hasRuns bool) *model
 }
 
 func isJUnit(o analysis.Output) bool {
-	head := make([]byte, sniffSize)
-	n, _ := o.Text.ReadAt(head, 0) // it may be shorter
-	return gotest.IsJUnit(head[:n])
+	return gotest.IsJUnit(gotest.ReadHead(io.NewSectionReader(o.Text, 0, o.Text.Size()), sniffSize))
 }
 
 // filterGroups restricts a report to the wanted groups. An empty list keeps all.
@@ -170,22 +177,27 @@ func filterGroups(r *model.Report, wanted []string) error {
 	return nil
 }
 
-// testOutputs returns the files that inputs name, if each is an output of go test.
-func testOutputs(inputs []string) []string {
-	var names []string
+// testOutputs returns the files that inputs name, if each is an output of tests, or else one of raftdiag.
+func testOutputs(inputs []string) (names, own []string) {
 	files := parser.Find(inputs)
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
+		if isOwnOutput(f) {
+			own = append(own, f.Name)
+			continue
+		}
 		if !isUnlabelledFile(f) {
-			return nil
+			return nil, nil
 		}
 		if head, tail := sniff(f.Name); !isTestOutput(head, tail) && !gotest.IsCargoBuild(head) {
-			return nil
+			return nil, nil
 		}
 		names = append(names, f.Name)
 	}
-	return names
+	return names, own
 }
+
+func isOwnOutput(f parser.File) bool { return f.Err == nil && !f.Pipe && parser.IsOwnOutput(f.Name) }
 
 // sniffSize is how many bytes at each end of an input are searched for the lines of go test.
 const sniffSize = 16 << 10
@@ -199,7 +211,7 @@ const maxPreamble = 1 << 20
 func isTestOutput(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
 
 // sniff returns the beginning of a file and, unless it is large and has to be decoded, its end.
-// It returns nothing for an archive or an unreadable file.
+// XML with a long prolog begins at its root. It returns nothing for an archive or an unreadable file.
 func sniff(name string) (head, tail []byte) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -229,6 +241,12 @@ func sniff(name string) (head, tail []byte) {
 	if intake.IsArchive(head) {
 		return nil, nil
 	}
+	if gotest.IsProlog(head) {
+		if whole, release, err := spool.OpenUnpacked(name); err == nil {
+			defer release()
+			head = gotest.ReadHead(whole, sniffSize)
+		}
+	}
 	return head, tail
 }
 
@@ -241,6 +259,10 @@ func copyPipedTests(ctx context.Context, q *analysis.Query) (*spool.Tail, error)
 	}
 
 	head := readPreamble(ctx, in)
+	if spool.IsEncodedXML(head) {
+		in = spool.NewDecoder(io.MultiReader(bytes.NewReader(head), in))
+		head = readPreamble(ctx, in)
+	}
 	if !gotest.Begins(head) {
 		q.Stdin = io.MultiReader(bytes.NewReader(head), in)
 		return nil, nil

@@ -65,16 +65,17 @@ func (p *logFile) bufferShare() int64 {
 
 // A fileSet is the set of logs being followed.
 type fileSet struct {
-	inputs   []string
-	stdin    io.Reader
-	limit    int64 // the most bytes of text to buffer
-	arrived  int64 // bytes that have been appended to any log
-	parts    []*logFile
-	ages     int
-	errors   map[string]error // of inputs that cannot be read now
-	arrivals chan pipeChunk   // from pipes
-	started  bool             // the first scan is over
-	clock    func() time.Time
+	inputs    []string
+	stdin     io.Reader
+	limit     int64 // the most bytes of text to buffer
+	arrived   int64 // bytes that have been appended to any log
+	parts     []*logFile
+	ages      int
+	errors    map[string]error      // of inputs that cannot be read now
+	inspected map[string]inspection // by name
+	arrivals  chan pipeChunk        // from pipes
+	started   bool                  // the first scan is over
+	clock     func() time.Time
 }
 
 func newFiles(inputs []string, stdin io.Reader, limit int64) *fileSet {
@@ -105,6 +106,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 	}
 
 	listed, logs, places := map[*logFile]bool{}, map[string]bool{}, map[string]int{}
+	inspected := map[string]inspection{}
 	clear(f.errors)
 	for _, x := range slices.Backward(parser.Find(f.inputs)) { // a log before its rotated files
 		newest := !logs[x.Log]
@@ -115,6 +117,16 @@ func (f *fileSet) scan(ctx context.Context) bool {
 		}
 
 		p := names[x.Name] // most files keep their names
+		if f.isOwnOutput(x, inspected) {
+			// It may have been empty at the previous scan.
+			if p != nil && p.info != nil && os.SameFile(p.info, x.Info) {
+				p.closeFile()
+				f.parts = slices.DeleteFunc(f.parts, func(other *logFile) bool { return other == p })
+			}
+			changed = changed || !f.inspected[x.Name].isOwnOutput
+			continue
+		}
+
 		isFollowed := p != nil && !p.copied && p.info != nil
 		if !isFollowed || x.Pipe || !os.SameFile(p.info, x.Info) {
 			p = f.findTracked(x, now)
@@ -161,7 +173,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 		return over
 	})
 
-	f.started = true
+	f.started, f.inspected = true, inspected
 	return changed
 }
 

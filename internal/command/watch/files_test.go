@@ -117,6 +117,27 @@ func TestRotation(t *testing.T) {
 	}
 }
 
+// The output of a watch may be redirected into its folder, where it is empty at first.
+func TestOwnOutputIsNotFollowed(t *testing.T) {
+	dir := t.TempDir()
+	own := filepath.Join(dir, "watch.txt")
+	write(t, filepath.Join(dir, "a.log"), lines("a", 0, 10))
+	write(t, own, nil)
+
+	f := newFiles([]string{dir}, nil, 1<<20)
+	defer f.close()
+	f.scan(t.Context())
+
+	write(t, own, bytes.Repeat([]byte("2026-01-05 08:54:22 UTC  DOWN       begins: No leader.\n"), 10))
+	for range 2 {
+		f.readAll(t.Context())
+		f.scan(t.Context())
+	}
+	if got, skipped := holds(f), f.listOwnOutputs(); got != "a.log 1-10" || !slices.Equal(skipped, []string{own}) {
+		t.Errorf("held %s, and skipped %q", got, skipped)
+	}
+}
+
 // Kubernetes links a name to the log of the newest run of a container.
 func TestLinks(t *testing.T) {
 	dir := t.TempDir()

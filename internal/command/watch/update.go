@@ -25,8 +25,9 @@ type Update struct {
 	Calm    bool             // Healthy for 10 seconds, or Healthy at the end of the input
 	Final   bool             // no update follows
 
-	incidents []incident    // those of Report, and the summaries of older ones; nil in an update that another package has built
-	preview   *model.Report // of the newest lines, if they confirm Report; see package pace
+	ownOutputs []string      // the files that are skipped because raftdiag has written them
+	incidents  []incident    // those of Report, and the summaries of older ones; nil in an update that another package has built
+	preview    *model.Report // of the newest lines, if they confirm Report; see package pace
 }
 
 // IsDiagnosed reports whether any lines have been judged. Report and Err may be read only then.
@@ -67,12 +68,15 @@ func campaigningNodes(r *model.Report) []string {
 	return out
 }
 
-// Notes returns one line for each input that cannot be read, and one for a mapping that has matched nothing.
+// Notes returns one line for each input that cannot be read or is skipped, and one for a mapping that has matched nothing.
 func (u Update) Notes() []string {
 	var out []string
 	for _, name := range slices.Sorted(maps.Keys(u.Errors)) {
 		text, _, _ := strings.Cut(u.Errors[name].Error(), " (hint: ")
 		out = append(out, "waiting: "+text)
+	}
+	for _, name := range slices.Sorted(slices.Values(u.ownOutputs)) {
+		out = append(out, "skipped raftdiag's own output: "+name)
 	}
 
 	if u.diagnosis != nil && u.Report != nil {

@@ -249,6 +249,7 @@ func (w *watcher) dueUpdate(now time.Time) (u Update, isDue bool) {
 func (w *watcher) currentUpdate(news []Change, now time.Time, final bool) Update {
 	u := Update{diagnosis: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
 		Newest: w.silence.last, Silent: w.silence.silent, Final: final, incidents: w.incidents.list(), preview: w.preview}
+	u.ownOutputs = w.files.listOwnOutputs()
 	if w.look.hasVerdict() && w.look.Report.Answer != nil {
 		w.alerts.report = w.look.Report
 		w.alerts.observe(w.look.Report.Answer, u.Silent, now)

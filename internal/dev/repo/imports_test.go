@@ -45,7 +45,8 @@ var stacks = map[string]stack{
 	"": {
 		// These import nothing of ours.
 		{"model", "parser/internal/ascii", "docs", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
-			"internal/base/process/pipes", "internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
+			"internal/base/process/pipes", "internal/base/ownoutput",
+			"internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
 			"internal/command/doc.go"},
 		// Bytes to lines.
 		{"parser/internal/stamp"},
@@ -189,6 +190,9 @@ var thirdParty = map[string][]string{
 
 	"cmd": {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/",
 		"github.com/hbollon/go-edlib"},
+
+	// The encodings that JUnit XML may declare. Their tables are large, so the parser does not import them.
+	"internal/base/process/spool": {"golang.org/x/text/encoding"},
 }
 
 // find returns the innermost listed folder that contains a package, and its layer. The layer is -1 if there is none.

@@ -176,8 +176,10 @@ func Begins(head []byte) bool {
 	return isOfGo || hasLine(head, cargoBegins) || hasLine(head, suiteBegins) || IsJUnit(head)
 }
 
-// IsPreamble reports whether head has only such lines as go test or cargo prints before its first test.
-func IsPreamble(head []byte) bool { return preamble.Match(head) || IsCargoBuild(head) }
+// IsPreamble reports whether head has only such lines as go test or cargo prints before its first test, or as precede the root of XML.
+func IsPreamble(head []byte) bool {
+	return preamble.Match(head) || IsCargoBuild(head) || IsProlog(head)
+}
 
 // Ends reports whether end is the end of the output of tests.
 func Ends(end []byte) bool {
@@ -188,11 +190,9 @@ func Ends(end []byte) bool {
 // Read returns the runs of top-level tests in a command's output, in the order in which they began. It returns none if the
 // output does not come from tests, and ErrBuildFailed if that is because they did not build.
 func Read(r io.Reader) ([]*Run, error) {
-	in := bufio.NewReaderSize(r, junitHead)
-	if head, _ := in.Peek(junitHead); IsOwnJUnit(head) { // an error recurs below
-		return nil, ErrOwnReport
-	} else if IsJUnit(head) {
-		return readJUnit(in)
+	in := bufio.NewReader(r)
+	if head, _ := in.Peek(in.Size()); IsJUnit(head) || IsProlog(head) { // an error recurs below
+		return ReadJUnit(in)
 	}
 
 	var s Splitter

@@ -14,29 +14,13 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// junitHead is how many bytes may precede the end of the root's name in JUnit XML.
-const junitHead = 4 << 10
-
 var (
-	junitRoot = regexp.MustCompile(`^\x{FEFF}?(?:\s|<\?.*?\?>|(?s:<!--.*?-->)|<!DOCTYPE[^>]*>)*<testsuites?[\s>/]( *name="raftdiag")?`)
 	// ctestCut matches what CTest puts in the place of the output beyond its limit.
 	ctestCut = regexp.MustCompile(`test output was removed since it exceeds the threshold`)
 	// nodeTotal matches the comments with which node's report ends.
 	nodeTotal        = regexp.MustCompile(`^ (tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+ $`)
 	subtestSeparator = regexp.MustCompile(`/| > `)
 )
-
-// ErrOwnReport is the error for a JUnit report of raftdiag.
-var ErrOwnReport = errors.New("this JUnit report is raftdiag's own (hint: pass the test runner's report, or the logs)")
-
-// IsJUnit reports whether head is the beginning of a report in JUnit XML.
-func IsJUnit(head []byte) bool { return junitRoot.Match(head) }
-
-// IsOwnJUnit reports whether raftdiag has written that report. It quotes logs, but is none.
-func IsOwnJUnit(head []byte) bool {
-	m := junitRoot.FindSubmatch(head)
-	return m != nil && len(m[1]) > 0
-}
 
 // A junitReader reads JUnit XML. The format has no standard, so it takes a test's output from every element that can hold it:
 //
@@ -74,9 +58,22 @@ type junitSuite struct {
 	groups map[string]bool // the names that other tests' names begin with, such as a for a/b or "a > b"
 }
 
-func readJUnit(r io.Reader) ([]*Run, error) {
+// ReadJUnit is [Read] for a text that must be JUnit XML, in UTF-8.
+func ReadJUnit(r io.Reader) ([]*Run, error) {
 	j := junitReader{in: newXMLDecoder(r), dialect: plainDialect}
 	j.beginSuite(xml.StartElement{})
+
+	root, _, err := findRoot(j.in)
+	switch {
+	case err != nil:
+		return nil, Damaged(err)
+	case isOwnRoot(root):
+		return nil, ErrOwnReport
+	case !isJUnitRoot(root):
+		return nil, nil
+	}
+	_ = j.start(root) // only the elements with text can fail
+
 	for {
 		at := j.position()
 		token, err := j.in.Token()
@@ -93,9 +90,14 @@ func readJUnit(r io.Reader) ([]*Run, error) {
 			j.comment(at, t)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%w (hint: let the runner finish its JUnit report, or pass its console output)", err)
+			return nil, Damaged(err)
 		}
 	}
+}
+
+// Damaged returns the error for a report that cannot be read to its end.
+func Damaged(cause error) error {
+	return fmt.Errorf("the JUnit report is damaged: %w (hint: let the runner finish its JUnit report, or pass its console output)", cause)
 }
 
 // position returns an empty span at the end of the last token.

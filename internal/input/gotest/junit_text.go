@@ -15,7 +15,7 @@ import (
 // newXMLDecoder returns a decoder for what runners write, which is not always valid XML.
 func newXMLDecoder(r io.Reader) *xml.Decoder {
 	d := xml.NewDecoder(controlFilter{r})
-	d.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // UTF-16 has been decoded already
+	d.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // spool has decoded it, since spans are offsets
 	return d
 }
 

@@ -1,0 +1,87 @@
+package ownoutput
+
+import (
+	"regexp"
+	"strings"
+)
+
+// The patterns match plain text. When an output changes, add its new start and keep the old one, which users have saved.
+// TestOwnOutputIsNoLog of cmd/raftdiag fails for an output that is missing.
+
+const (
+	warningPrefix = "raftdiag: "
+
+	states = `(?:DOWN|IMPAIRED|RECOVERED|OK|UNKNOWN|UNSAFE|NOTHING READ|NO RAFT)`
+
+	// headline is the first line of a diagnosis, or of check. It is a sentence, or fills its row.
+	headline = `(?:` + states + `|(?:LOGGING|MAPPING) OK|FAIL)  \S(?:.*\.\n|.{24,}\n {4,}\S)`
+
+	// timelineTitle is the first line of the views of timeline that follow a write.
+	timelineTitle = `Entry \d+ (?:of group .+ )?(?:is|was|has|does not) |The next write |No write (?:of group .+ )?is logged\.`
+
+	// watchLine is a change that watch prints, as text or as JSON.
+	watchLine = `(?:[\d:. -]{8,24}(?: \S+)?|no time in the logs)  [A-Z]{2,9} +[a-z]+(?: after [^:]+)?: |` +
+		`\{"time":"[^"]*","state":"[a-z]+","previous":`
+
+	annotation = `::(?:error|warning|notice) (?:\S.*,)?title=Raft%3A`
+)
+
+func compileHeads(patterns ...string) *regexp.Regexp {
+	return regexp.MustCompile(`^(?:` + strings.Join(patterns, "|") + `)`)
+}
+
+var documentHead = compileHeads(
+	`raftdiag steps \d+\n`, // scan and judge
+	`\{\s*"schema":\s*"raftdiag/(?:report|timeline|diff)/`,
+	`\{\s*"lines":\s*\d+,\s*"seconds":\s*[\d.e+-]+,\s*"groups":`, // check
+	`\{\s*"plan":\s*"[^"]*",\s*"seed":\s*\d+,\s*"impact":`,       // truth.json
+	`\{\s*"marks":\s*\[\s*\{\s*"tool":`,                          // grade
+	`\{\s*"\$schema":\s*"[^"]*sarif[^}]*"name":\s*"raftdiag"`,
+	`\{"displayTimeUnit":"ms","otherData":\{"group":`, // Perfetto
+	`<\?xml [^>]*>\s*<testsuites name="raftdiag"`,
+	`<!doctype html>\n(?:<.*\n){0,8}<title>raftdiag</title>`,
+	`## `+states+` · `, // Markdown
+	`record,group,node,direction,peer,type,term,`,
+	`sequenceDiagram\n  (?:participant n\d|Note )`,
+	regexp.QuoteMeta(`(?<host>\S+) (?<clock>{.*?}) (?<time>\S+) (?<event>.*)`), // ShiViz
+	`#!/bin/sh\n# Collects the status and logs of `,
+	`# \S+: what each kind of line means\.`, // formats learn
+
+	// The lines of digest, and the samples in the guides of explain, cannot be told from a log that follows them.
+	`DIGEST of [\d,]+ lines?[,.] `,
+	`# (?:Structured logs(?: in .*)?|Statements on .*|Tracing .* with rafttrace|What raftdiag check covers|Field names|`+
+		`How other wordings are guessed|Exports and collectors|Commit latency|Mappings|Packs and format files|`+
+		`How the output of test runners is read|Which lines are statements|Details of raftdiag stress)\n\n`,
+)
+
+var screenHead = compileHeads(
+	headline, watchLine, annotation,
+
+	// timeline and demo
+	timelineTitle,
+	`The slowest of \d.* timed writes?:\n|The cluster was bootstrapped .*\. This is number \d|Key \S+\. `,
+	`(?:Node )?\S+ led term \d+(?:\.|, and)|No line shows a leader of term \d+\.\n`,
+	`\S+(?: reply)? from .+ to .+: [a-z][a-z ]+\.(?:.*\n){1,3}\n +node  `,
+	`(?:Cluster|Group .+|Events)\n\n? +(?:node  |\d|No )`,
+
+	// run, stress and kube
+	`=== \d.* runs?: |\d[\d, of]* runs? (?:failed\.|broke an invariant of Raft|violated the safety of Raft)`,
+	`(?:[A-Z$].*\n){0,3}Logs: .+\n(?:.*\n)*?(?:ok|FAIL) +[a-z-]+ +\d+\.\d s `,
+	`(?:listing pods\n|== .+ in namespace \S+: )`,
+
+	`(?:DIFFERENT|NO DIFFERENCE FOUND)\ngood  `,
+	`[A-Z][A-Z ]+ LOGS OF .*\n +runs  |## [A-Z][a-z ]+ logs of .*\n\nLeft: runs `, // grade
+
+	`raftdiag finds out why a Raft cluster is stuck\.|proposal-dropped:\n  [a-z-]+, `, // the help, and cluster --list-faults
+
+	// formats
+	`\S.*: [\d,]+ lines?\n +[\d,]+ +[\d.]+ %  `,
+	`Message formats: what a line means\n|  boot +a node, or one group|  other +a line that is unrelated to Raft`,
+
+	// explain
+	`States\n  UNSAFE  |Read-only status commands for |Exit codes of raftdiag |Supported systems\. |A write goes through these stages\.`,
+	`When logs are inconclusive, pass |What the logs of etcd, |To read an unsupported log format, |Restoring a cluster whose only `,
+	`\w[\w ,./+-]* \((?:hypothesis|cause|note, not a fault|safety violation|mistake|openraft|dialect|envelope)\): `,
+	`[\w"].*\n(?:  .*\n)*?  Meaning  `,
+	`[a-z][a-z-]+[: ].*\n(?:.+\n)?\n(?:What the logs show|Rule|In logs)\n`,
+)
