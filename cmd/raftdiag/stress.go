@@ -86,7 +86,8 @@ stress needs the statements of "raftdiag explain logging", or --trace. The logs,
 at most %d MiB each, are kept for analyze and timeline.
 
 The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, 2 for an
-unproven loss, 1 for another failed step, and 64 for an unusable command or a full disk.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listSteps(append(stress.ExtraSteps(), stress.Random)...),
+unproven loss, 1 for another failed step, and 64 for an unusable command or a full disk.`,
+			listSteps(append(stress.AllSteps(), stress.EachLeader)...), listSteps(append(stress.ExtraSteps(), stress.Random)...),
 			stress.MaxLogMiB),
 		Example: `  raftdiag stress Procfile --put 'POST http://localhost:800$I/$K $V' \
     --get 'GET http://localhost:800$I/$K' --linearizable
