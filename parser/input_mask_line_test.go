@@ -1,6 +1,11 @@
 package parser
 
-import "testing"
+import (
+	"slices"
+	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/input/payload"
+)
 
 func TestMaskMappedLine(t *testing.T) {
 	f, err := ParseFormats("my.yaml", []byte(`mapping:
@@ -57,11 +62,21 @@ func TestMaskKeepsWhatIsRead(t *testing.T) {
 		{`proposing node=1 tenant=a to=2 user.group=b`, `proposing node=1 tenant=a to=*** user.group=***`},
 		{`{"msg":"committed","kv":{"node":1,"commit":4,"a":1},"cmd":{"node":1}}`, `{"msg":"committed","kv":{"node":1,"commit":4,"a":"***"},"cmd":"***"}`},
 		{`{"log":"proposing node=1","kubernetes":{"pod_name":"kv-0","team":"a"}}`, `{"log":"proposing node=1","kubernetes":{"pod_name":"kv-0","team":"***"}}`},
+		{`[10:00:06.401] INFO (7): sending message node: 1 peer: 2 type: "Heartbeat" amount: 41`,
+			`[10:00:06.401] INFO (7): sending message node: 1 peer: 2 type: "Heartbeat" amount: ***`},
 		{`{"msg":"proposing","node":1,"host":"ann"}`, `{"msg":"proposing","node":1,"host":"***"}`},
 	} {
 		if got := NewMasker(f).Line(c[0]); got != c[1] {
 			t.Errorf("got  %s\nwant %s", got, c[1])
 		}
+	}
+}
+
+func TestErrorEndsAtNextField(t *testing.T) {
+	const line = `Mar 04 10:00:06.415 INFO send failed, node: 1, peer: 2, error: timed out, user: ann`
+	fields := NewMasker(nil).readStatement(line).Fields
+	if !slices.Contains(fields, payload.ReadField{Path: "error", Value: "timed out"}) {
+		t.Errorf("got %q", fields)
 	}
 }
 

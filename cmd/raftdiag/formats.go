@@ -40,6 +40,7 @@ built-in pack of the same name.`,
 		Example: `  raftdiag formats
   raftdiag formats node1.log node2.log
   raftdiag formats show "etcd raft" > my.yaml
+  raftdiag formats test my.yaml
   raftdiag formats --format-file my.yaml app.log
   raftdiag analyze --format-file my.yaml logs/`,
 		Args: cobra.ArbitraryArgs,

@@ -62,6 +62,7 @@ var commonFlags = map[string][]string{
 	"collect":  {"by", "namespace", "selector", "minutes"},
 	"demo":     {"output", "keep", "for"},
 	"diff":     {"output", "group", "slower"},
+	"formats":  {"format-file"},
 	"grade":    {"faults", "seeds", "damage", "verbose"},
 	"kube":     {"namespace", "selector", "context", "dry-run", "minutes"},
 	"merge":    {"full", "output", "fail-on", "scan"},

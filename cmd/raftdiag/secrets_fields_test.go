@@ -165,7 +165,12 @@ func readMappedLines(t *testing.T, name string) (lines []loggedLine) {
 }
 
 // loosenMapping returns meanings/mapping.yaml with a pattern for each field, so that it fits any notation and order.
-func loosenMapping(t *testing.T) string {
+func loosenMapping(t *testing.T, notation string) string {
+	parent := ""
+	if notation == "JSON of tracing" {
+		parent = "fields."
+	}
+
 	mapping := string(readUnpacked(t, filepath.Join(releasedMappings, "meanings", "mapping.yaml")))
 	mapping = strings.NewReplacer(`'^{time}'`, `'{time}'`, "$'", "'").Replace(mapping)
 	return regexp.MustCompile(`text: '.*'`).ReplaceAllStringFunc(mapping, func(text string) string {
@@ -173,10 +178,10 @@ func loosenMapping(t *testing.T) string {
 		for i := 1; i < len(words); i++ {
 			words[i] = "re:[ .]" + regexp.MustCompile(`\{(\w+)\}`).ReplaceAllString(words[i], `(?P<$1>\S+)`)
 			if i%2 == 0 || strings.Contains(words[i], "error") {
-				words[i] = regexp.MustCompile(`^re:\[ \.\](\w)=\(\?P<(\w+)>.*`).ReplaceAllString(words[i], "$1={$2}")
+				words[i] = regexp.MustCompile(`^re:\[ \.\](\w)=\(\?P<(\w+)>.*`).ReplaceAllString(words[i], parent+"$1={$2}")
 			}
 		}
-		return "text: '" + words[0] + "', maybe: ['" + strings.Join(append(words[1:], "me={node}"), "', '") + "']"
+		return "text: '" + words[0] + "', maybe: ['" + strings.Join(append(words[1:], parent+"me={node}"), "', '") + "']"
 	})
 }
 
@@ -201,7 +206,7 @@ func TestOnlyListedFieldsAreShown(t *testing.T) {
 			lines := readStatementLines(t, []string{"json-h1", "json-h4"}[seed%2])
 			if isMapped {
 				lines = readMappedLines(t, []string{"all-h2", "all-h5"}[seed%2])
-				mapping := plantedInput{files: map[string]string{"my.yaml": loosenMapping(t)}}.write(t)
+				mapping := plantedInput{files: map[string]string{"my.yaml": loosenMapping(t, notation.name)}}.write(t)
 				in.flags = []string{"--format-file", filepath.Join(mapping, "logs", "my.yaml")}
 			}
 

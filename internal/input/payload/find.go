@@ -44,6 +44,9 @@ func hasText(s string) bool {
 
 // isComplete reports whether a line in lower case has the keys that the statement requires.
 func (st statement) isComplete(lower string) bool {
+	if st.HasMessage() {
+		return hasKey(lower, stage.Peer) || hasKey(lower, stage.Raft)
+	}
 	return !slices.ContainsFunc(st.Defining, func(key stage.Key) bool { return !hasKey(lower, key) })
 }
 

@@ -44,6 +44,9 @@ func findSecrets(line string, read func(line string) Reading) []secret {
 	m.read = func() Reading {
 		if reading == nil {
 			reading = new(read(line))
+
+			// The parser also fails on a quote that is cut or joined from several lines.
+			reading.IsGuessed = reading.IsGuessed && !m.statement.isComplete(toLowerASCII(line))
 		}
 		return *reading
 	}
@@ -56,10 +59,7 @@ func findSecrets(line string, read func(line string) Reading) []secret {
 }
 
 // readAlone is the reading of a line without a parser.
-func readAlone(line string) Reading {
-	st := findStatement(line)
-	return Reading{IsGuessed: !st.HasMessage() && !st.isComplete(toLowerASCII(line))}
-}
+func readAlone(line string) Reading { return Reading{IsGuessed: !findStatement(line).HasMessage()} }
 
 // hasTextIn reports whether the statement's text begins in x.s[from:to].
 func (m *masker) hasTextIn(x excerpt, from, to int) bool {

@@ -2,11 +2,13 @@ package envelope
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"unsafe"
 
 	"github.com/tidwall/gjson"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
@@ -58,6 +60,10 @@ func (k keyPart) canComeFirst() bool { return k == messageText || k == timePart 
 // are not the fields of the line.
 func holdsLine(key string) bool { return key == "log" || key == "line" || key == "MESSAGE" }
 
+func isStatementText(text string) bool {
+	return slices.ContainsFunc(stage.All, func(s *stage.Stage) bool { return s.Text == text })
+}
+
 // isBraced reports whether the non-empty text s may be a complete JSON object.
 func isBraced(s []byte) bool { return s[0] == '{' && s[len(s)-1] == '}' }
 
@@ -89,6 +95,8 @@ func readJSONRecord(p *Reader, r *Record) bool {
 		switch {
 		case part == messageText && message == nil && v.Type == gjson.String:
 			message, isCollector = textOf(v), holdsLine(k)
+		case part == messageText && isCollector && isStatementText(v.Str): // the earlier key, such as log, is a field of the program's
+			message, isCollector = textOf(v), false
 		case message == nil && k == "MESSAGE" && v.IsArray(): // journald's encoding of invalid UTF-8
 			v.ForEach(func(_, b gjson.Result) bool {
 				if b.Type == gjson.String { // the field was given several times

@@ -283,7 +283,7 @@ func (f *Finder) take(key stage.Key, i uint8) bool {
 		t := typeOf(x.Value)
 		st.Type, st.OfSnapshot = t.Message, t.OfSnapshot
 	case stage.Error:
-		x.Value = f.withRestOfError(x.Value)
+		x.Value = f.withoutLaterFields(f.withRestOfError(x.Value))
 	}
 	*st.SlotOf(key) = i
 	return true
@@ -318,6 +318,34 @@ func (f *Finder) withRestOfError(value []byte) []byte {
 	for _, pair := range [...]string{"()", "[]", "{}"} {
 		if bytes.Count(value, []byte(pair[1:])) > bytes.Count(value, []byte(pair[:1])) {
 			value = bytes.TrimSuffix(value, []byte(pair[1:]))
+		}
+	}
+	return value
+}
+
+// partsOfError are the keys with which Rust's errors print their parts, as in `status: Unavailable, message: "refused"`.
+var partsOfError = ascii.WordSet("message details metadata source kind code")
+
+// withoutLaterFields ends an error at the next key in the notation `error: timed out, user: ann`. Reports quote errors, and mask
+// other fields.
+func (f *Finder) withoutLaterFields(value []byte) []byte {
+	from := ascii.OffsetIn(f.text, value)
+	if from < 0 || !ascii.HasSuffix(f.text[:from], ": ") {
+		return value
+	}
+
+	depth := 0
+	for i, c := range value {
+		switch {
+		case c == '(' || c == '[' || c == '{':
+			depth++
+		case c == ')' || c == ']' || c == '}':
+			depth--
+		case depth <= 0 && ascii.HasPrefix(value[i:], ", "):
+			rest := value[i+len(", "):]
+			if n := inKey.Span(rest, len(rest)); n > 0 && ascii.HasPrefix(rest[n:], ": ") && !partsOfError[string(rest[:n])] {
+				return value[:i]
+			}
 		}
 	}
 	return value
