@@ -188,8 +188,8 @@ func (m *mappedMasker) maskField(x excerpt, f field) int {
 }
 
 var (
-	// timePart matches a word of a time, with the level that klog puts before it.
-	timePart = regexp.MustCompile(`^(?:[IWEFD]?[\d:./+TZ-]+|Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec|[AP]M|UTC):?$`)
+	// timePart matches a word of a time, with the level that klog puts before it, and what a container runtime puts after it.
+	timePart = regexp.MustCompile(`^(?:[IWEFD]?[\d:./+TZ-]+|Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec|[AP]M|UTC|stdout|stderr|P):?$`)
 
 	// loggerName matches a word and what follows it, if that shows it to be the name of a logger.
 	loggerName = regexp.MustCompile(`^[A-Za-z][\w$-]*(?:(?:\.|::)[A-Za-z]|:| +- )`)

@@ -178,9 +178,8 @@ func (m *masker) isOfLogger(name, value string) bool {
 		return isLevel(value) || isNumber(value) && len(value) <= 2
 	case loggerKeys[name]:
 		return oneWord.MatchString(value) && !isNumber(value)
-	case name == "target": // the logger of tracing, which has the fields of the call in an object
-		isBesideFields := m.depth == 0 && strings.Contains(m.line, `"fields`)
-		return oneWord.MatchString(value) && (isBesideFields || strings.Contains(value, "::"))
+	case name == "target": // the logger of tracing, and a usual name for a field
+		return oneWord.MatchString(value) && strings.Contains(value, "::")
 	case callerKeys[name]:
 		return sourceFile.MatchString(value)
 	case lineKeys[name]:
