@@ -61,13 +61,14 @@ type block struct {
 	// onLine, if set, gets the records of each line, and its first item or nil.
 	onLine func(line int64, records []meaning.Line, n notice, it *item.Item)
 
-	mapped       mappedLines
-	versions     rules.Versions
-	errorTallies []errorTally
-	tests        []TestLine
-	failedTest   int64 // the first line that reports a failed test, from 1; 0 for none
-	ending       ending
-	markedLines  []int64 // that may begin a crash, from 0; complete only if the reading is declared
+	mapped         mappedLines
+	versions       rules.Versions
+	errorTallies   []errorTally
+	failureTallies []failureTally
+	tests          []TestLine
+	failedTest     int64 // the first line that reports a failed test, from 1; 0 for none
+	ending         ending
+	markedLines    []int64 // that may begin a crash, from 0; complete only if the reading is declared
 }
 
 // A blockReader reads the sources of a stream in order, cut into blocks at the ends
@@ -335,7 +336,7 @@ func (c *countingReader) Read(b []byte) (int, error) {
 // parse converts the block's lines to items.
 func (b *block) parse(p *reader) {
 	p.Clock.Written, p.Clock.Yearless, p.Clock.DayOrder = b.src.written(), 0, b.dayOrder
-	p.rules.Versions, b.errorTallies = nil, nil
+	p.rules.Versions, b.errorTallies, b.failureTallies = nil, nil, nil
 	b.versions, b.routine = nil, nil
 	defer func() { b.yearless, b.markers = p.Clock.Yearless, p.rules.Markers }()
 
@@ -446,6 +447,9 @@ func (b *block) parse(p *reader) {
 			p.rememberRecord(s, it, v)
 			if v.isUnknownError {
 				b.errorTallies = addTally(b.errorTallies, errorTally{env: v.env, lines: 1, last: it.Line + 1})
+			}
+			if v.isFailure {
+				b.failureTallies = addFailures(b.failureTallies, failureTally{env: v.env, lines: 1, newest: []int64{it.Line + 1}}, 0)
 			}
 			b.keepItems(p, p.dateByMapping(v.outcome, it), line, it, n)
 		}

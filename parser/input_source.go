@@ -77,6 +77,7 @@ type source struct {
 	versions               rules.Versions
 	writerVersions         map[string]rules.Versions // by Event.Writer
 	errorTallies           []errorTally
+	failureTallies         []failureTally
 	tests                  []TestLine
 	failedTest             int64 // the position of the first line that reports a failed test, or 0
 	ending                 ending

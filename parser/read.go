@@ -417,6 +417,9 @@ func (f *streamJob) resolve(p *reader, b *block) []*block {
 		t.last += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)
 	}
+	for _, t := range b.failureTallies {
+		b.src.failureTallies = addFailures(b.src.failureTallies, t, b.src.lines)
+	}
 
 	for _, t := range b.tests {
 		b.src.tests = append(b.src.tests, TestLine{b.src.lines + t.Line, t.Text})

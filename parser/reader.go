@@ -129,8 +129,9 @@ func (p *reader) trimLine(s []byte) []byte {
 type verdict struct {
 	outcome        item.Outcome
 	isUnknownError bool
+	isFailure      bool // see isUnexplainedFailure
 	hasCrashMark   bool
-	env            envelope.Kind // of such an error
+	env            envelope.Kind // of such an error or failure
 	notice         notice
 }
 
@@ -140,8 +141,9 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	got := p.readAnyLine(s, it)
 	v := verdict{outcome: got, notice: p.notice}
 	v.hasCrashMark = p.reading.IsDeclared() && !(got == item.Raft && isDeclared(it)) && hasCrashMark(s)
-	if p.isUnknownError(got, it) {
-		v.isUnknownError, v.env = true, p.rec.Envelope
+	v.isUnknownError, v.isFailure = p.isUnknownError(got, it), p.isUnexplainedFailure(got, it)
+	if v.isUnknownError || v.isFailure {
+		v.env = p.rec.Envelope
 	}
 
 	if p.rec.Msg != nil {

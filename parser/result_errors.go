@@ -47,13 +47,18 @@ type UnknownErrors struct {
 	Last  int64 // the number of the last one
 }
 
-// findUnknownErrors counts only errors in envelopes in which other lines were recognised. A mapping reads lines in any.
+// readsEnvelope reports whether lines of s were recognised in an envelope. A mapping reads lines in any.
+func (s *source) readsEnvelope(env envelope.Kind) bool {
+	return s.mapped.Lines > 0 || slices.ContainsFunc(s.formats[:], func(n [envelope.Count]int64) bool { return n[env] > 0 })
+}
+
+// findUnknownErrors counts only errors in envelopes in which other lines were recognised.
 func (s *source) findUnknownErrors() (found UnknownErrors) {
 	if s.restored != nil {
 		return s.restored.unknownErrors
 	}
 	for _, t := range s.errorTallies {
-		if s.mapped.Lines > 0 || slices.ContainsFunc(s.formats[:], func(n [envelope.Count]int64) bool { return n[t.env] > 0 }) {
+		if s.readsEnvelope(t.env) {
 			found.Lines, found.Last = found.Lines+t.lines, max(found.Last, s.originalLine(t.last))
 		}
 	}

@@ -52,6 +52,7 @@ type SourceState struct {
 	System                     model.System
 	Alarms                     []model.Alarm                    `json:",omitempty"`
 	UnknownErrors              UnknownErrors                    `json:",omitzero"`
+	OngoingErrors              OngoingErrors                    `json:",omitzero"`
 	Versions                   map[model.System]systems.Version `json:",omitempty"`
 	WriterVersions             map[string]rules.Versions        `json:",omitempty"`
 	Tests                      []TestLine                       `json:",omitempty"`
@@ -134,6 +135,7 @@ type restored struct {
 	system        model.System
 	alarms        []model.Alarm
 	unknownErrors UnknownErrors
+	ongoingErrors OngoingErrors
 	freeformNote  string
 	written       time.Time
 	begin         []byte
@@ -180,7 +182,7 @@ func (r *Result) State() *State {
 
 	for _, s := range r.all {
 		x := s.state(r.streams[s])
-		x.Archive = archives[s.archive]
+		x.Archive, x.OngoingErrors = archives[s.archive], r.findOngoingErrors(s)
 		out.Sources = append(out.Sources, x)
 	}
 
@@ -428,7 +430,8 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 	}
 
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors,
-		freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, originalLines: x.Places}
+		ongoingErrors: x.OngoingErrors,
+		freeformNote:  x.OwnNote, written: x.Written, begin: x.Begin, originalLines: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}

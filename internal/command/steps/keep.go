@@ -76,6 +76,7 @@ func (s *scanner) keepLines(r *parser.Result) error {
 	defer pack.Close()
 
 	for _, f := range s.feeds {
+		f.kept.add(r.OngoingErrors(f.source).Last, signsFile) // it may have given no event
 		f.writeLines(r, pack)
 	}
 	return s.firstErr

@@ -37,7 +37,7 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 		return false
 	}
 
-	p.setSymptom(it, rec, &model.Symptom{Sign: sign, Trouble: errClass, Level: rec.Level}, withError(rec))
+	p.setSymptom(it, rec, &model.Symptom{Sign: sign, Trouble: errClass, Level: rec.Level}, WithError(rec))
 	isRaftExit := sign == model.Died && (rec.IsRaftServer() || rec.IsOfRaft)
 	if isRaftExit || scan.IsStorageError(errClass) && isRaftStorage(rec.Logger, rec.Msg, err) {
 		it.Dialect, it.Event.Symptom.What = dialect.OtherRaft, item.LastLine // counts even without other Raft lines
@@ -47,12 +47,12 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 
 // ReadAnyError reads an error whatever it is about. Beside a mapping, no guess turns it into a failed send or write.
 func (p *Reader) ReadAnyError(rec *envelope.Record, it *item.Item) {
-	text := withError(rec)
+	text := WithError(rec)
 	p.setSymptom(it, rec, &model.Symptom{Sign: model.UnknownError, Trouble: scan.Trouble(text), Level: rec.Level}, text)
 }
 
-// withError returns the message followed by the record's error field, if any.
-func withError(r *envelope.Record) []byte {
+// WithError returns the message followed by the record's error field, if any.
+func WithError(r *envelope.Record) []byte {
 	for _, key := range [...]string{"error", "err"} {
 		if err := r.Get(key); len(err) > 0 && !bytes.Contains(r.Msg, err) {
 			return slices.Concat(r.Msg, []byte(": "), err)
@@ -140,7 +140,7 @@ func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
 		y := l.findHint()
 		// A line that produces no hint can be skipped by the line filter.
 		if role := l.hintRole(y); role != item.Hint || !w.OnlyRaftHint {
-			p.addSymptom(rec, role, y, withError(rec))
+			p.addSymptom(rec, role, y, WithError(rec))
 		}
 	}
 }
