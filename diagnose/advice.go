@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -65,37 +66,65 @@ func (l *Logs) listUnknownErrors(inputs []model.Input, formats *parser.Described
 			continue
 		}
 
-		last := model.Quote{Source: in.Source, Line: errors.Last}
-		last.Text = l.Text(last.Position())
-		annotateQuotes([]*model.Quote{&last}, inputs, formats)
-
-		// The message alone would not show that its line is a statement or a mapped line.
-		text := last.Text
-		if l.Masker().IsListed(text) {
-			text = l.Mask(text)
-		}
-
-		at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(text)
-		if message == "" || at != model.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
-			continue
-		}
-		if t := parser.Times([]string{last.Text}, formats)[0]; at == model.NoStamp && in.Last != nil && t > phrase.DecodeStamp(in.Last) {
-			at = t // the error follows the last recognised line
-		}
-
-		e := hypotheses.UnknownError{ErrorLine: model.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at,
-			IsExit: exit == last.Line}
-		if class := errclass.Trouble(message); class != model.TimedOut || errclass.IsAboutNetwork(message) {
-			e.Reason = hypotheses.ExplainError(class).Means
-		}
-
-		if e.Reason != "" {
+		e := l.readError(&in, errors.Last, formats)
+		e.Lines, e.IsExit = errors.Lines, exit == errors.Last
+		switch {
+		case e.Message == "", e.At != model.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-e.At) > oldestError:
+		case e.Reason != "":
 			classified = append(classified, e)
-		} else {
+		default:
 			others = append(others, e)
 		}
 	}
 	return append(classified, others...)
+}
+
+// listOngoingErrors returns the last error of each log whose errors recur until it ends, unless the program has exited since.
+func (l *Logs) listOngoingErrors(formats *parser.Described) (list []hypotheses.UnknownError) {
+	if l.stressRun() != nil { // it stages faults to the end, and its clients show what came of them
+		return nil
+	}
+
+	for _, in := range l.Inputs {
+		// Most errors of a host's log are those of other programs.
+		if in.Events == 0 || in.IsPassedOver || l.IsLeftOut(in.Source) || logpath.IsOfHost(in.Source) {
+			continue
+		}
+
+		errors := l.OngoingErrors(in.Source)
+		if errors.Lines == 0 || l.findExit(&in) >= errors.Last {
+			continue
+		}
+
+		e, since := l.readError(&in, errors.Last, formats), l.readError(&in, errors.Since, formats)
+		e.Lines, e.IsOngoing, e.Since, e.SinceAt = errors.Lines, true, since.Last.Position(), since.At
+		list = append(list, e)
+	}
+	return list
+}
+
+// readError returns the error in a line of an input, without a count.
+func (l *Logs) readError(in *model.Input, line int64, formats *parser.Described) hypotheses.UnknownError {
+	last := model.Quote{Source: in.Source, Line: line}
+	last.Text = l.Text(last.Position())
+	annotateQuotes([]*model.Quote{&last}, []model.Input{*in}, formats)
+
+	// The message alone would not show that its line is a statement or a mapped line.
+	text := last.Text
+	if l.Masker().IsListed(text) {
+		text = l.Mask(text)
+	}
+
+	at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(text)
+	if t := parser.Times([]string{last.Text}, formats)[0]; at == model.NoStamp && in.Last != nil && t > phrase.DecodeStamp(in.Last) {
+		at = t // the error follows the last recognised line
+	}
+
+	e := hypotheses.UnknownError{ErrorLine: model.ErrorLine{Last: last, Message: message}, At: at}
+	if class := errclass.Trouble(message); class != model.TimedOut || errclass.IsAboutNetwork(message) {
+		e.Reason = hypotheses.ExplainError(class).Means
+	}
+	return e
 }
 
 // findBugs lists the bugs whose signature is quoted from a log of a version that has them.

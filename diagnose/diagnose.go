@@ -78,6 +78,8 @@ type Options struct {
 	// Test is the run of a Go test that wrote the logs. The answer is then for its author.
 	// The default is the run that the logs record; see [Logs.Test].
 	Test model.TestRun
+	// IsLive says that the logs are still being written, so a test without a result is running, and was not cut off.
+	IsLive bool
 	// MaxGroups is how many Raft groups the logs may have; 0 means [DefaultMaxGroups]. With more, [Open] stops and returns an error.
 	MaxGroups int
 	// Workers is how many processors to use; 0 means all.
@@ -223,6 +225,9 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		detected[in.Source] = l.SystemOf(in.Source)
 	}
 
+	test := l.Test(o.Test)
+	test.IsRunning = o.IsLive && test.IsCutOff()
+
 	return hypotheses.Options{
 		Calls:           l.Calls,
 		Patience:        o.Patience,
@@ -231,7 +236,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Allowed:         o.Allowed,
 		SkipsExplainers: o.SkipsExplainers,
 		Quiet:           o.Quiet,
-		Test:            l.Test(o.Test),
+		Test:            test,
 		Stress:          l.stressRun(),
 		Text:            l.Text,
 		Search:          l.Search,
@@ -262,7 +267,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Unread:            listUnread(l.Result),
 		Eventless:         listEventless(l.Result),
 		HasUnreadMember:   l.hasUnreadMember(),
-		Errors:            l.listUnknownErrors(l.Inputs, o.Formats, true),
+		Errors:            append(l.listOngoingErrors(o.Formats), l.listUnknownErrors(l.Inputs, o.Formats, true)...),
 		IsHeuristic:       func(source string) bool { return isHeuristic[source] },
 
 		MayStemFromBlindLoss: l.doubtPowerLoss(o.Formats),

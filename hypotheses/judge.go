@@ -46,7 +46,7 @@ type Options struct {
 	Packs    systems.Set              // a user's packs, whose timeouts and advice come before the built-in
 	ByWords  func(source string) bool // whether any line of a source was parsed heuristically; may be nil
 	Unread   []Unread                 // logs with too many unrecognised lines to support a healthy verdict
-	Errors   []UnknownError           // the last unrecognised error of each log, the most informative first
+	Errors   []UnknownError           // the errors that go on, then the last unrecognised one of each log; the most informative first
 	Alarms   []model.Alarm            // lines that look alarming; the report names those that are harmless
 
 	// LibraryOf returns the Raft library whose own lines an input has beside its trace. It may be nil.
@@ -208,7 +208,7 @@ func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Rep
 	}
 
 	groups, data := judgeStored(groups, ends, histories, t.Answers(), o)
-	judgeUnknownErrors(groups, ends, histories, o.Errors)
+	judgeUnknownErrors(groups, ends, histories, o)
 	judgeFatalLines(groups, ends, t.HintSpeakers(), o)
 	judgeUnread(groups, ends, o.Unread)
 	matchUnreadLogs(groups, o.Eventless)

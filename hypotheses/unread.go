@@ -30,28 +30,20 @@ type Unread struct {
 	LastError int64 // the line of the error with which it ends, before any line about Raft; Lines is not set
 }
 
-// judgeUnread adds results to each group of which a log is mostly unread. A log of no known node counts for all groups.
+// judgeUnread adds results to each group of which a log is mostly unread.
 func judgeUnread(groups []model.Group, ends check.Endings, unread []Unread) {
 	if len(unread) == 0 {
 		return
 	}
 
-	placed := map[string]bool{}
-	for i := range groups {
-		for _, n := range groups[i].Nodes {
-			for _, source := range n.Sources {
-				placed[source] = true
-			}
-		}
-	}
-
+	placed := listPlacedSources(groups)
 	for i := range groups {
 		g := &groups[i]
 		at := slices.IndexFunc(unread, func(u Unread) bool {
 			if u.Nodeless != "" {
 				return u.Group == g.Group
 			}
-			return !placed[u.Source] || slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return slices.Contains(n.Sources, u.Source) })
+			return concerns(g, u.Source, placed)
 		})
 		if at < 0 {
 			continue
@@ -67,6 +59,24 @@ func judgeUnread(groups []model.Group, ends check.Endings, unread []Unread) {
 			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, "", model.Findings{Limits: []string{lost}}))
 		}
 	}
+}
+
+// listPlacedSources returns the set of logs that belong to a node of some group.
+func listPlacedSources(groups []model.Group) map[string]bool {
+	placed := map[string]bool{}
+	for i := range groups {
+		for _, n := range groups[i].Nodes {
+			for _, source := range n.Sources {
+				placed[source] = true
+			}
+		}
+	}
+	return placed
+}
+
+// concerns reports whether a log counts for g. One of no known node counts for all groups.
+func concerns(g *model.Group, source string, placed map[string]bool) bool {
+	return !placed[source] || slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return slices.Contains(n.Sources, source) })
 }
 
 // judgeLeaderless prevents an all-clear for logs that list the voters, but show no leader and no progress in any group.

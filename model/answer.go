@@ -204,6 +204,9 @@ type ErrorLine struct {
 	Last    Quote  `json:"last"`    // the last of them
 	Message string `json:"message"` // its message, with its error
 	Reason  string `json:"reason"`  // what an error of its class means; may be empty
+
+	// IsOngoing is set if such errors recur until their log ends; absent otherwise.
+	IsOngoing bool `json:"ongoing,omitempty"`
 }
 
 // A ClaimKind is a kind of statement that an answer makes. Package hypotheses/internal/decision/verify defines when each holds.

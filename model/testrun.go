@@ -34,6 +34,10 @@ const (
 type TestRun struct {
 	Outcome TestOutcome `json:"outcome"` // failed includes a panic and a timeout; unfinished is still running, skipped or cut off
 
+	// IsSkipped and IsRunning say why an unfinished run has no result, and are absent if it was cut off.
+	IsSkipped bool `json:"skipped,omitempty"` // its runner has skipped it
+	IsRunning bool `json:"running,omitempty"` // its output is read while it is written
+
 	// Package is the test's package, its cargo target in Rust, or its file under pytest; absent if unknown.
 	Package string `json:"package,omitempty"`
 
@@ -63,6 +67,9 @@ type TestRun struct {
 	// Failure is why the run failed; absent unless the test's output shows it.
 	Failure *TestFailure `json:"failure,omitempty"`
 }
+
+// IsCutOff reports whether the run lacks a result that it should have, as after a hang or a killed job.
+func (r TestRun) IsCutOff() bool { return r.Outcome == TestUnfinished && !r.IsSkipped && !r.IsRunning }
 
 // A TestFailure is the reason that a failed test printed.
 type TestFailure struct {

@@ -18,6 +18,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -96,6 +97,9 @@ func analyze(t testing.TB, dir string, stdin []byte, args ...string) diagnosis {
 		d.report = &model.Report{}
 		if err := json.Unmarshal(a.Out, d.report); err != nil {
 			t.Fatalf("report is not JSON: %v\n%s", err, clip(d.raw))
+		}
+		if err := agree.CheckExit(d.report); err != nil {
+			t.Errorf("analyze %v: %v", args, err)
 		}
 	}
 	return d

@@ -62,7 +62,7 @@ func (l *statusLine) Diagnose(ctx context.Context, lines, head []byte) *model.Re
 
 	q := l.query
 	q.Stdin, q.Jobs, q.Progress = bytes.NewReader(lines), 1, nil
-	q.Complete = false // more lines may follow
+	q.Complete, q.IsLive = false, true // more lines may follow
 	if q.Redactor != nil {
 		q.Redactor = q.Redactor.Fork()
 	}

@@ -54,7 +54,7 @@ func (s *Source) Choose(in Input) *model.Answer {
 	if in.Locate != nil {
 		at = in.Locate(&found)
 	}
-	shown := in.Reading.relate(&found, at)
+	shown := in.Reading.relate(g, &found, at)
 
 	server := deref(g.Server)
 	isStartUnknown := server.IsStartUnknown || s.beginsWithLogs(g, &found)

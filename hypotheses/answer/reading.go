@@ -46,14 +46,16 @@ type context struct {
 }
 
 // relate returns what the reading adds to some findings. It is nothing unless they are undecided, and the reading may be why.
-func (r Reading) relate(found *model.Findings, at Location) context {
+func (r Reading) relate(g *model.Group, found *model.Findings, at Location) context {
 	if deref(r.Guess).Problem != "" {
 		return context{lines: r.Stopped, first: []model.AnswerStep{r.AskForMapping}, isOnlyAdvice: true}
 	}
 
 	c := context{lines: found.Lines()}
 	isUnlocated := found.State() == model.Open || found.State() == model.Down && at.Point == ""
-	if !isUnlocated || found.Symptom.IsUnsafe {
+	isOnlyCutOff := g.Verdict == model.Healthy && g.TestRun.IsCutOff()
+	hasOwnReason := found.Symptom.IsUnsafe || isOnlyCutOff || deref(found.Symptom.UnknownError).IsOngoing
+	if !isUnlocated || hasOwnReason {
 		return c
 	}
 

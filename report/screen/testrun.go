@@ -43,10 +43,7 @@ func (b *builder) describeTest() testOutcome {
 	case model.TestPassed:
 		outcome = "passed"
 	case model.TestUnfinished:
-		outcome = "did not finish"
-		if !g.IsInstrumented && g.Replay == nil && run.Failure == nil { // the lines may be an excerpt of its output
-			outcome = "has no result in these lines"
-		}
+		outcome = b.describeUnfinished()
 	}
 
 	text := cmp.Or(g.Test, run.Name, run.Package, "The test") + " " + outcome
@@ -69,6 +66,19 @@ func (b *builder) describeTest() testOutcome {
 		o.message = f.Message
 	}
 	return o
+}
+
+// describeUnfinished returns the predicate for a run without a result.
+func (b *builder) describeUnfinished() string {
+	switch g := b.group; {
+	case g.TestRun.IsSkipped:
+		return "was skipped"
+	case g.TestRun.IsRunning:
+		return "is still running"
+	case !g.IsInstrumented && g.Replay == nil && g.TestRun.Failure == nil: // the lines may be an excerpt of its output
+		return "has no result in these lines"
+	}
+	return "did not finish"
 }
 
 // countPasses describes several runs of which none has failed, without the last full stop.

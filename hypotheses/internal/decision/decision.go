@@ -65,7 +65,8 @@ func (dc *Decider) decideGroups() *model.Answer {
 		}
 	}
 
-	if group == nil {
+	// A report that combines others also has the verdict of those without a group.
+	if group == nil || worst.State == model.Fine && group.Stress == nil && !passes(*r.Verdict) {
 		group = &model.Group{Verdict: *r.Verdict, Summary: r.Summary}
 		worst = dc.decide(group)
 	}
@@ -90,6 +91,7 @@ func (dc *Decider) decide(g *model.Group) *model.Answer {
 	} else {
 		in.Logs, in.Withdrawn = dc.findVerified(g)
 	}
+	in.Logs = limitToVerdict(g, in.Logs)
 
 	switch {
 	case g.Stress != nil:

@@ -12,7 +12,7 @@
 // Package verify checks their claims against the events, and imports no judge. A finding that says more than its evidence is left out,
 // and the next one is chosen (supported.go). [Decider.Fill] then hands them to answer.Choose, with what raftdiag stress observed
 // (stress.go) and the function that gives the rows H1 to H5 (rows.go). Nothing changes that answer. It raises the verdict, from which the
-// exit code and the levels of all CI formats follow (verdict_answer.go).
+// exit code and the levels of all CI formats follow. Findings are fine only under a verdict that passes (verdict_answer.go).
 //
 // This is the highest group of hypotheses/internal. It may import all the others, and none of them may import it.
 //

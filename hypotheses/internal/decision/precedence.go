@@ -96,6 +96,7 @@ type rule struct {
 
 var precedence = []rule{
 	{check.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
+	{check.UnknownError, "errors that go on forbid a recovery", isRecoveredAmidErrors, replace, true},
 	{check.UnknownError, "an unrecognised error is all that is known", isUnexplained, replace, true},
 	{check.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
 	{check.Sealed, "a line states why members are sealed", hasProven(causes.Sealed), mention, true},

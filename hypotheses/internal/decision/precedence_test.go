@@ -97,6 +97,19 @@ func TestRank(t *testing.T) {
 			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
 		}
 	}
+
+	// An error outweighs a recovery only if it goes on.
+	for isOngoing, want := range map[bool]string{true: unknown, false: "recovered - proven"} {
+		g, recovered, e := &model.Group{Verdict: model.Fault}, claimOf(check.LogEnd, "recovered - proven"), claimOf(check.UnknownError, unknown)
+		e.Symptom.UnknownError = &model.ErrorLine{IsOngoing: isOngoing}
+		if r := findRule(&pair{g, recovered, e}); r != nil {
+			used[r.name] = true
+		}
+		if got, _ := New(&model.Report{}).rank(g, []check.Claim{e, recovered}); describeClaim(got) != want {
+			t.Errorf("a recovery with an error that is ongoing (%t): got %q, want %q", isOngoing, describeClaim(got), want)
+		}
+	}
+
 	for _, r := range precedence {
 		if !used[r.name] {
 			t.Errorf("no case for %q", r.name)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -25,6 +26,15 @@ func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.CauseName() == 
 
 func isUnexplained(p *pair) bool {
 	return p.best.Source == check.LogEnd && p.best.State() == model.Open && p.best.CauseName() == ""
+}
+
+func isRecoveredAmidErrors(p *pair) bool {
+	return p.best.State() == model.Recovered && hasOngoingError(&p.claim)
+}
+
+// hasOngoingError reports whether a claim is about errors that recur until their log ends.
+func hasOngoingError(c *check.Claim) bool {
+	return generic.Deref(generic.Deref(c.Symptom).UnknownError).IsOngoing
 }
 
 func isClearOrUndecided(p *pair) bool { return isAllClear(p) || isStatusUndecided(p) }

@@ -41,7 +41,7 @@ func Weigh(g *model.Group, results []*check.Result, data stored.Data, v *Verifie
 	switch {
 	case best.Source == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
 		v = &Verifier{IsHeuristic: v.IsHeuristic, System: v.System, IsTested: v.IsTested}
-	case g.IsOfTest(), g.IsInstrumented && !best.IsExit, best.Source == check.Unread:
+	case g.IsOfTest(), g.IsInstrumented && !best.IsExit && !hasOngoingError(&best), best.Source == check.Unread:
 		return // a claim is worded for operators, and a doubt only as an episode
 	case best.Source == check.Episodes && !data.HasDirectories:
 		return
@@ -79,6 +79,10 @@ func recordEpisode(g *model.Group, r *check.Result, state model.AnswerState, ans
 	case source == check.Unread:
 		LeaveUndecided(g, r)
 		return new(len(g.Episodes) - 1)
+	case !r.IsOngoing() && state == model.Fine: // what the logs left open was no incident
+		g.Episodes = slices.DeleteFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
+		sumUpAgain(g, "no fault found; the logs end during startup", "the logs end during startup")
+		return nil
 	case !r.IsOngoing():
 		for k := range g.Episodes {
 			if e := &g.Episodes[k]; e.IsOngoing() {

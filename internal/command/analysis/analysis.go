@@ -46,6 +46,7 @@ type Query struct {
 	KeepsRuns     bool // the lines of each test run are needed again, for a timeline, a diagram or a time range
 
 	GivenOutcome model.TestOutcome // by --test-outcome
+	IsLive       bool              // more lines may follow, so a test without a result is still running
 
 	TestOutput string        // the file that Test was read from; may be empty
 	Output     Output        // of the traced program; may be zero
@@ -67,6 +68,7 @@ func (q Query) options() library.Options {
 		Complete: q.Complete,
 		Allowed:  q.Allowed,
 		Test:     q.Test,
+		IsLive:   q.IsLive,
 		Workers:  q.Jobs,
 		Formats:  q.Formats,
 		Progress: q.Progress,

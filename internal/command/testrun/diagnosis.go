@@ -39,6 +39,7 @@ type Diagnosis struct {
 
 	runs         []judgedRun
 	failed       []*gotest.Run   // see gotest.Failed
+	cutOff       *gotest.Run     // see findCutOff; may be nil
 	names        map[string]bool // of the runs so far
 	evidenceRuns int             // runs whose evidence was written
 	firstFailure string          // the first failed run and its message, for an output without Raft lines
@@ -135,7 +136,7 @@ func (d *Diagnosis) tests(ctx context.Context, outputs []analysis.Output) (bool,
 	}
 
 	gotest.Number(all)
-	d.failed = gotest.Failed(all)
+	d.failed, d.cutOff = gotest.Failed(all), findCutOff(all)
 	d.names = map[string]bool{}
 	d.isAlone = len(d.failed) == 1 || len(gotest.All(all)) == 1
 	for i, o := range outputs {
@@ -162,6 +163,8 @@ func (d *Diagnosis) conclude(ctx context.Context, outputs []analysis.Output, all
 			return err
 		}
 	}
+
+	d.addCutOff()
 	d.Report = d.merge()
 	if d.Report != nil && ctx.Err() != nil {
 		d.Report.Notes = slices.Insert(d.Report.Notes, 0, "interrupted: later test runs were not read")
@@ -344,16 +347,38 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 		delete(d.names, run.name)
 		return err
 	}
-	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
+
+	toSplit, err := d.askToSplit(ctx, run, held)
+	if err != nil {
+		return err
+	}
+	if toSplit != "" {
 		run.doubt = describeViolation(run.report)
-		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.doubt,
-			cmp.Or(run.toSplit, "run the test again with go test -v or -json"))
+		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.doubt, toSplit)
 	} else if q.KeepsRuns && slices.ContainsFunc(run.report.Inputs, func(in model.Input) bool { return in.Events > 0 }) {
 		run.query, err = d.keep(q)
 	}
 
 	d.runs = append(d.runs, run)
 	return err
+}
+
+// askToSplit returns how to separate the clusters of a run that may be unsafe only because their lines are merged, or "" for any other.
+func (d *Diagnosis) askToSplit(ctx context.Context, run judgedRun, held []parser.Held) (string, error) {
+	switch {
+	case !run.isUnsafe() || run.hasOwnViolation():
+		return "", nil
+	case run.isMixed:
+		return cmp.Or(run.toSplit, "run the test again with go test -v or -json"), nil
+	case len(held) != 1:
+		return "", nil
+	}
+
+	started, err := findClusters(ctx, held[0], d.q.Formats)
+	if err != nil || !started.startTogether() {
+		return "", err
+	}
+	return "run each cluster in its own subtest, or log its name under the key group", nil
 }
 
 // describeViolation returns the summary of an unsafe report, with the broken rule that has led to it.

@@ -50,15 +50,19 @@ func (all clusters) endInParallel() bool {
 	}
 
 	last := all[n-1]
-	if n > 1 && last.lastReceipt > 0 {
-		if before := all[n-2]; before.lastReceipt == 0 && !before.isStopped { // they start together
-			return true
-		}
+	if all.startTogether() {
+		return true
 	}
 
 	// One append to each node may have been in flight when the earlier cluster was stopped.
 	logsVotes := slices.ContainsFunc(all, func(c *cluster) bool { return c.hasVote })
 	return logsVotes && last.needsVotes && last.strays > len(last.nodes)
+}
+
+// startTogether reports whether the last cluster starts before the previous one has received a message or was stopped.
+func (all clusters) startTogether() bool {
+	n := len(all)
+	return n > 1 && all[n-1].lastReceipt > 0 && all[n-2].lastReceipt == 0 && !all[n-2].isStopped
 }
 
 // clusterStarts tracks the nodes that boot with an empty Raft log.

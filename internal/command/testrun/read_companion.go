@@ -27,6 +27,7 @@ func TakeTestOutput(q *analysis.Query) error {
 
 	traces, output, own := splitTestOutput(q.Inputs)
 	if len(traces) == 0 || output == "" {
+		takeCutOff(q, findCutOffAmong(q.Inputs))
 		return nil
 	}
 
@@ -45,10 +46,13 @@ func TakeTestOutput(q *analysis.Query) error {
 	r := runOfTrace(runs, traces[0])
 	if r == nil {
 		q.Notes = append(q.Notes, output+" was ignored: it does not show which test run wrote the trace (hint: pass the output of that run only)")
+		if cutOff := findCutOff(runs); cutOff != nil && q.Test.Outcome == model.NoTest { // it may be any of those that were running
+			q.Test.Outcome = model.TestUnfinished
+		}
 		return nil
 	}
 
-	q.Test = model.TestRun{Name: r.Name, Outcome: cmp.Or(q.Test.Outcome, r.Outcome)}
+	q.Test = model.TestRun{Name: r.Name, Outcome: cmp.Or(q.Test.Outcome, r.Outcome), IsSkipped: r.IsSkipped}
 	if q.Test.Outcome == model.TestFailed && r.Outcome != model.TestPassed {
 		q.Test.Failure = explainFailure(q, analysis.Output{Name: output, Text: text}, r, traces[0])
 	}

@@ -121,6 +121,9 @@ func diagnoseRuns(ctx context.Context, q *analysis.Query, outputs []analysis.Out
 	if err != nil || d.Report == nil {
 		d.Close()
 		q.UnreadFailure = d.firstFailure
+		if len(d.failed) == 0 { // the lines outside of its tests may be a cluster's
+			takeCutOff(q, d.cutOff)
+		}
 		return nil, err
 	}
 	return d, filterGroups(d.Report, q.Groups)

@@ -43,6 +43,10 @@ func (u Update) Healthy() bool {
 		return false
 	}
 
+	if a := u.Report.Answer; a != nil && a.State == model.Open && a.UnknownError != nil && a.UnknownError.IsOngoing {
+		return false
+	}
+
 	for _, g := range u.Report.Groups {
 		if g.Verdict == model.Undecided && len(g.Episodes) == 0 {
 			return false

@@ -358,7 +358,8 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 }
 
 func (w *watcher) optionsFor(held []parser.Held) diagnose.Options {
-	return diagnose.Options{Groups: w.Groups, Patience: w.Patience, Allowed: w.Allowed, Formats: w.Formats, Held: held, Workers: 1}
+	return diagnose.Options{Groups: w.Groups, Patience: w.Patience, Allowed: w.Allowed, Formats: w.Formats, Held: held, Workers: 1,
+		IsLive: true}
 }
 
 // beginDiagnosis returns an empty diagnosis, and the function that sets its cost.

@@ -30,6 +30,7 @@ var laws = []law{
 	{"sums", checkSums},
 	{"rows", checkRows},
 	{"point", checkPoint},
+	{"exit", checkExit},
 	{"outputs", checkOutputs},
 	{"container", checkContainer},
 }

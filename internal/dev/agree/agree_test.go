@@ -83,6 +83,7 @@ func TestLawsNoticeBreaches(t *testing.T) {
 		"sums":      func(s *subject) { s.report.Groups[0].Ledgers.Pairs[0].Sent++ },
 		"rows":      func(s *subject) { s.screen = strings.ReplaceAll(s.screen, "H5", "") },
 		"point":     func(s *subject) { lastRow(s).Mark = model.MarkBroken },
+		"exit":      func(s *subject) { s.report.Answer.State = model.Fine },
 		"outputs":   func(s *subject) { s.report.Answer.State = "stuck" }, // which no output has a label for
 		"container": nil,                                                  // it reads the trace again
 	}

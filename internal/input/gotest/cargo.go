@@ -87,7 +87,7 @@ func (c *cargoReader) flush() {
 		c.t.runs = append(c.t.runs, c.binary.finish()...)
 	}
 	if c.nextest != nil {
-		c.t.runs = append(c.t.runs, c.nextest.runs...)
+		c.t.runs = append(c.t.runs, c.nextest.finish()...)
 	}
 	c.binary, c.nextest = nil, nil
 	c.t.release(func(*Run) bool { return true })

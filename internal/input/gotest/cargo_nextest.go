@@ -2,6 +2,7 @@ package gotest
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
@@ -51,6 +52,17 @@ func (n *nextestReader) line(at span, text string) bool {
 		n.named.state = over
 	}
 	return true
+}
+
+// finish returns the runs. nextest announces a test only with --no-capture, so one may be running if the summary is missing.
+func (n *nextestReader) finish() []*Run {
+	if n.isFinal || len(n.runs) == 0 || slices.ContainsFunc(n.runs, (*Run).explainsEnd) {
+		return n.runs
+	}
+
+	r := newRustRun("", "")
+	r.Aborted = true
+	return append(n.runs, r)
 }
 
 func (n *nextestReader) status(at span, status string, test [2]string) {

@@ -114,6 +114,9 @@ func Failed(runs []*Run) []*Run {
 	return failed
 }
 
+// explainsEnd reports whether a run can be why its output lacks the totals.
+func (r *Run) explainsEnd() bool { return r.Aborted || r.Outcome == model.TestFailed }
+
 // Number numbers the runs of each test that ran more than once. It skips mixed runs,
 // whose output shows failures only.
 func Number(runs []*Run) {
@@ -181,9 +184,9 @@ func IsPreamble(head []byte) bool {
 	return preamble.Match(head) || IsCargoBuild(head) || IsProlog(head)
 }
 
-// Ends reports whether end is the end of the output of tests.
+// Ends reports whether end is the end of the output of tests, which may be cut off during one.
 func Ends(end []byte) bool {
-	isOfGo := closing.Match(end) || isOfCIJob(end) || hasLine(end, spacedResult)
+	isOfGo := closing.Match(end) || opening.Match(end) || isOfCIJob(end) || hasLine(end, spacedResult)
 	return isOfGo || hasLine(end, cargoEnds) || hasLine(end, suiteEnds)
 }
 

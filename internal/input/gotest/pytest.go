@@ -48,7 +48,8 @@ type pytestReader struct {
 	part             string // the title of the current part of the report; empty during the progress
 	isPytest         bool   // the output has a line that only pytest prints
 	isOver           bool
-	tests            int // that ran, by the totals
+	isInterrupted    bool // pytest then prints its totals too
+	tests            int  // that ran, by the totals
 	failures, passes int
 	lastResult       int64 // a line
 
@@ -81,6 +82,8 @@ func (p *pytestReader) line(at span, text string) {
 		p.part, p.current = part[1], nil
 	case totals != nil:
 		p.addTotals(totals[1])
+	case strings.HasPrefix(text, "!!!") && strings.Contains(text, " KeyboardInterrupt "):
+		p.isInterrupted = true
 	case p.part == "":
 		p.progress(at, text)
 	case p.part == "short test summary info":
@@ -256,7 +259,7 @@ func (p *pytestReader) finish() []*Run {
 		failed := model.TestRun{Runner: model.Pytest, Outcome: model.TestFailed}
 		runs = append(runs, &Run{TestRun: failed, ToCapture: capturePytest})
 	}
-	if p.isOver && len(runs) == 0 && p.passes == 0 { // no test ran, as after an error in an import
+	if p.isOver && len(runs) == 0 && p.passes == 0 && !p.isInterrupted { // no test ran, as after an error in an import
 		return nil
 	}
 
@@ -264,7 +267,8 @@ func (p *pytestReader) finish() []*Run {
 		runs = []*Run{{TestRun: model.TestRun{Runner: model.Pytest, Outcome: model.TestPassed}}}
 	}
 	p.loose.Runner, p.loose.ToCapture = model.Pytest, capturePytest
-	return shareLoose(runs, &p.loose, p.tests == 1, p.isOver)
+	isComplete := p.isOver && !p.isInterrupted
+	return shareLoose(runs, &p.loose, p.tests == 1 && !p.isInterrupted, isComplete)
 }
 
 // trimPytestProgress returns a line without the ID, result or marks that pytest has printed before it.

@@ -59,8 +59,10 @@ func shareLoose(runs []*Run, loose *Run, isAlone, isOver bool) []*Run {
 	if isOver {
 		loose.Outcome = model.TestPassed
 	}
-	if len(runs) == 0 {
-		return []*Run{{TestRun: loose.TestRun, Shared: loose, Mixed: true, Aborted: !isOver}}
+
+	// A runner need not announce a test, so one may be running if the totals are missing.
+	if len(runs) == 0 || !isOver && !slices.ContainsFunc(runs, (*Run).explainsEnd) {
+		runs = append(runs, &Run{TestRun: loose.TestRun, Mixed: true, Aborted: !isOver})
 	}
 
 	for _, r := range runs {

@@ -176,6 +176,8 @@ func (t *tracker) end(r *Run, result, seconds string) {
 		r.Outcome = model.TestPassed
 	case "fail":
 		r.Outcome = model.TestFailed
+	case "skip":
+		r.IsSkipped = true
 	}
 	t.stop(r)
 }
@@ -291,6 +293,11 @@ func (t *tracker) finish(pkg string, outcome model.TestOutcome) []*Run {
 
 	for _, r := range t.active {
 		r.Aborted = true
+	}
+
+	// A test that still waits for its turn has no result either, unless another has ended the binary.
+	for _, r := range All(t.runs) {
+		r.Aborted = r.Aborted || r.state == paused && len(t.active) == 0 && outcome == model.TestUnfinished
 	}
 
 	hasRun, hasFailed := t.hasRun || len(t.runs) > 0, t.hasFailed || len(Failed(t.runs)) > 0

@@ -65,6 +65,30 @@ func (v *view) describeCalm(stops []*history.Member, since model.Stamp) symptom 
 	return s
 }
 
+// endsAtWork reports whether logs without a current leader show a working cluster all the same: a commit, a server that has caught up
+// or long accepted clients, a client that was served, or a leader until all nodes shut down cleanly.
+// No start or election may follow that line.
+func (v *view) endsAtWork() bool {
+	if v.Table.IsLeaderless(v.group) {
+		return false
+	}
+
+	areAllStopped := !slices.ContainsFunc(v.logged, func(m *history.Member) bool { return v.findStop(m) == nil })
+	for _, f := range slices.Backward(v.Facts) {
+		switch {
+		case f.Group != v.group && f.Group != "":
+		case f == v.lastCommit, f.IsReady(), f.ShowsLeader() && areAllStopped:
+			return true
+		case f.Sign == model.Serving && v.hasStart(f.By) && v.Table.IsServing(f.By, v.group):
+			return true
+		case areAllStopped && f.At >= v.ShutdownAt: // a leader steps down when it stops
+		case f.Sign == model.StartedUp, f.IsOfElection():
+			return false
+		}
+	}
+	return len(v.logged) == 1 && v.IsServedClient(v.logged[0])
+}
+
 // endsTooSoon is the doubt about logs that end just after an incident.
 const endsTooSoon = "the logs end too soon to show that the last incident is over"
 

@@ -25,7 +25,7 @@ type End struct {
 	First      *history.Fact     // the first line of the problem that lasts to the end, or nil
 	Outages    []*history.Span   // the times without a leader that last to the end
 	HasLeader  bool              // a leader is known at the end, and nothing suggests that it lacks a quorum
-	IsSettled  bool              // the logs end with a leader and no problem, so the result is not an episode
+	IsSettled  bool              // the logs end with a leader or at work, and with no problem, so the result is not an episode
 	Preference string            // the name of the Preference that chose the cause, if any
 	IsPast     bool              // it is about an incident that has ended
 	IsAtStart  bool              // see check.Claim
@@ -34,8 +34,9 @@ type End struct {
 // conclude returns the result for an ending of g. clocks are mentioned only if no other problem is.
 func (v *view) conclude(g *model.Group, e ending, clocks []model.Finding) *End {
 	s, cause := e.symptom, v.chooseCause(e)
+	isWorking := v.isLed || s.state == model.Fine && v.endsAtWork()
 	end := &End{Result: v.findEffect(e), Others: e.others, First: e.first, HasLeader: v.isLed, Preference: v.preference,
-		IsSettled: e.first == nil && s.doubt == "" && v.isLed, IsPast: s.isPast, IsAtStart: s.isAtStart}
+		IsSettled: e.first == nil && s.doubt == "" && isWorking, IsPast: s.isPast, IsAtStart: s.isAtStart}
 	if e.first != nil {
 		end.Outages = v.present.Outage
 	}

@@ -12,6 +12,9 @@ func (f *Fact) ShowsHealth() bool {
 	return f.ShowsLeader() || isRecovery[f.Sign] && f.Sign != model.StartedUp
 }
 
+// IsOfElection reports whether a line is a step of an election, or a change of role.
+func (f *Fact) IsOfElection() bool { return isElectionStep[f.Sign] }
+
 // IsHealthyAfter reports whether the line of m at pos is followed by a sign of health in its log or by a leader
 // in any log, or is part of its clean shutdown. at is the time of that line, or NoStamp.
 func (h *History) IsHealthyAfter(m *Member, pos model.Position, at model.Stamp) bool {
@@ -56,15 +59,13 @@ func (h *History) IsTooShort() bool {
 
 // ShowsHealth reports whether any line is a sign of health.
 func (h *History) ShowsHealth() bool {
-	return slices.ContainsFunc(h.Facts, func(f *Fact) bool { return f.ShowsHealth() || f.IsReady() }) || h.isOnlyServedClient()
+	isOnlyServedClient := len(h.Members) == 1 && h.IsServedClient(h.Members[0])
+	return isOnlyServedClient || slices.ContainsFunc(h.Facts, func(f *Fact) bool { return f.ShowsHealth() || f.IsReady() })
 }
 
-// isOnlyServedClient reports whether the only log is that of a client, and shows a request that succeeded.
-func (h *History) isOnlyServedClient() bool {
-	if len(h.Members) != 1 || h.LogsAsServer(h.Members[0]) {
-		return false
-	}
-	return slices.ContainsFunc(h.Members[0].Lines, isServed)
+// IsServedClient reports whether the log of m is that of a client, and shows a request that succeeded.
+func (h *History) IsServedClient(m *Member) bool {
+	return !h.LogsAsServer(m) && slices.ContainsFunc(m.Lines, isServed)
 }
 
 func isServed(s *timeline.Sighting) bool {
