@@ -34,9 +34,9 @@ const (
 type TestRun struct {
 	Outcome TestOutcome `json:"outcome"` // failed includes a panic and a timeout; unfinished is still running, skipped or cut off
 
-	// IsSkipped and IsRunning say why an unfinished run has no result, and are absent if it was cut off.
-	IsSkipped bool `json:"skipped,omitempty"` // its runner has skipped it
-	IsRunning bool `json:"running,omitempty"` // its output is read while it is written
+	// IsSkipped is set if the run is unfinished because its runner has skipped it; absent otherwise.
+	IsSkipped bool `json:"skipped,omitempty"`
+	IsRunning bool `json:"running,omitempty"` // it is unfinished, and its output is still being written; absent otherwise
 
 	// Package is the test's package, its cargo target in Rust, or its file under pytest; absent if unknown.
 	Package string `json:"package,omitempty"`
