@@ -129,6 +129,7 @@ const (
 	longestWait = 15 * time.Minute // between two rounds; retries back off to a few minutes
 
 	mostSpread   = 10 // the ratio of two successive waits; a backoff doubles them
+	mostWaits    = 4  // that show the pace
 	missedRounds = 2  // after that many waits without an error, they have stopped
 )
 
@@ -194,19 +195,26 @@ func pick[T any](all []T, indexes []int) []T {
 // findRounds reports whether the last of some times, in the order of their log, form rounds at a steady pace until end. Times that are
 // less than length apart belong to one round, and no wait may exceed longest. It returns the index of the first time that shows it.
 func findRounds[T ~int64](times []T, end, length, longest T) (since int, isSteady bool) {
-	var waits []T
-	since = len(times) - 1
-	for i := since - 1; i >= 0 && len(waits) < leastRounds-1; i-- {
-		if wait := times[since] - times[i]; wait >= length {
-			waits, since = append(waits, wait), i
+	var waits []T // the newest first
+	for i, later := len(times)-2, len(times)-1; i >= 0 && len(waits) < mostWaits; i-- {
+		if wait := times[later] - times[i]; wait >= length {
+			waits, later = append(waits, wait), i
+		}
+		if len(waits) < leastRounds && later == i {
+			since = i
 		}
 	}
 	if len(waits) < leastRounds-1 {
 		return 0, false
 	}
 
-	least, most, silence := slices.Min(waits), slices.Max(waits), end-times[len(times)-1]
-	return since, most <= min(longest, mostSpread*least) && silence <= missedRounds*most
+	newest := waits[:leastRounds-1]
+	least, most := slices.Min(newest), slices.Max(newest)
+
+	// One long wait before a short one is no pace: it separates two outages. Two retry loops that alternate repeat their long wait.
+	secondLongest := slices.Sorted(slices.Values(waits))[len(waits)-2]
+	pace, silence := min(most, max(waits[0], secondLongest)), end-times[len(times)-1]
+	return since, most <= min(longest, mostSpread*least) && silence <= missedRounds*pace
 }
 
 func (r *Result) readLines(s *source, lines []int64) []string {
