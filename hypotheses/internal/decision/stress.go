@@ -39,8 +39,10 @@ func SetStress(r *model.Report, run *model.StressRun) {
 
 	// If every step has passed, only a broken invariant fails the run.
 	SetVerdict(g)
-	if run.Outcome == model.StressPassed && g.Verdict.Worse(model.Degraded) {
-		g.Verdict = model.Degraded
+	for i := range r.Groups {
+		if other := &r.Groups[i]; run.Outcome == model.StressPassed && !passes(other.Verdict) {
+			other.Verdict = model.Degraded
+		}
 	}
 	SetReportVerdict(r, 0)
 }

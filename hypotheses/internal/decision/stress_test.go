@@ -194,3 +194,11 @@ func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
 		}
 	}
 }
+
+func TestPassedRunHasNoUndecidedGroup(t *testing.T) {
+	r := &model.Report{Groups: []model.Group{{Group: "a", Verdict: model.Undecided}, {Group: "b", Verdict: model.Undecided}}}
+	SetStress(r, &model.StressRun{Outcome: model.StressPassed})
+	if !passes(*r.Verdict) {
+		t.Errorf("got the verdict %s", *r.Verdict)
+	}
+}
