@@ -23,7 +23,7 @@ var exitCodes = []struct {
 }{
 	{exit.Healthy, "healthy, or degraded without delaying any write"},
 	{exit.Fault, "fault: a failure point is confirmed, even if the cluster later recovered, or an invariant is broken"},
-	{exit.Undecided, "undecided: a stall has no known failure point, the state is DOWN or UNKNOWN, or a test failed"},
+	{exit.Undecided, "undecided: a stall has no known failure point, the state is DOWN or UNKNOWN, or a test failed or did not finish"},
 	{exit.Unsafe, "unsafe: a Raft safety property is violated"},
 	{exit.Usage, "usage error"},
 	{exit.NoEvent, "no Raft events found in the input; reports are still written, without a verdict"},
