@@ -76,8 +76,8 @@ type Found struct {
 	Archive bool
 	Err     error // why it was not read to its end
 
-	files   int
-	tooDeep error // names the first archive that was nested too deeply
+	files  int
+	unread error // names the first member that matters and was left unread, such as an archive that is nested too deeply
 }
 
 // A Log is a sequence of text lines in chronological order.
@@ -129,7 +129,7 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 			return nil, err
 		}
 		f.Form, f.Archive = "zip", true
-		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.tooDeep)
+		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.unread)
 		return f, nil
 	}
 	return d.inspect(ctx, f, in)
@@ -175,7 +175,7 @@ func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found,
 	if len(f.Logs) == 0 && !f.Archive && err != nil {
 		return nil, err
 	}
-	f.Err = cmp.Or(err, f.tooDeep)
+	f.Err = cmp.Or(err, f.unread)
 	return f, nil
 }
 
@@ -342,8 +342,8 @@ func (d *Desk) isTooDeep(f *Found, name string, depth int) bool {
 		return false
 	}
 	f.Passed++
-	if f.tooDeep == nil {
-		f.tooDeep = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
+	if f.unread == nil {
+		f.unread = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
 			"unpack the outer archive and pass the directory"}
 	}
 	return true
@@ -386,6 +386,9 @@ func (d *Desk) readTar(ctx context.Context, f *Found, r io.Reader, outer string,
 		if isAdmitted, err := d.admitMember(f, name); err != nil {
 			return err
 		} else if !isAdmitted {
+			if isXML(name) {
+				f.noteReport(name, t)
+			}
 			continue
 		}
 
@@ -419,6 +422,7 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 		if isAdmitted, err := d.admitMember(f, name); err != nil {
 			return err
 		} else if !isAdmitted {
+			f.noteZippedReport(name, x)
 			continue
 		}
 
