@@ -25,7 +25,11 @@ func Find(inputs []string) []File {
 	list := newSources()
 	list.unopened = true
 	for _, in := range inputs {
-		expandOne(in, "", list.add)
+		expandOne(in, "", func(s *source) {
+			if !s.isSavedReport {
+				list.add(s)
+			}
+		})
 	}
 
 	var out []File

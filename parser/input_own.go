@@ -13,6 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
+// reportExtensions are those of raftdiag's reports that no log has.
+var reportExtensions = []string{".md", ".html", ".xml"}
+
 // IsOwnOutput reports whether a file, which may be compressed, is a saved output of raftdiag. [Read] skips those.
 func IsOwnOutput(path string) bool {
 	f, err := os.Open(path)

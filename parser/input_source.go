@@ -26,6 +26,8 @@ import (
 
 // A source is one input file, or a pipe, and what was read from it.
 type source struct {
+	isSavedReport bool // it lies in a folder, and is listed only to be named as skipped
+
 	name       string // as the user gave it, or as a directory or glob expands it
 	path       string // the file to open; for a pipe, its copy, or empty if there is none
 	label      string
@@ -318,9 +320,14 @@ func fileSource(name, label string, info fs.FileInfo) *source {
 func walk(dir, label string, add func(*source)) {
 	found := 0
 	addLog := func(path string, info fs.FileInfo) {
-		if !intake.NoLog(filepath.Ext(path)) {
+		switch ext := filepath.Ext(path); {
+		case !intake.NoLog(ext):
 			found++
 			add(fileSource(path, label, info))
+		case slices.Contains(reportExtensions, ext) && info.Mode().IsRegular() && IsOwnOutput(path):
+			s := fileSource(path, label, info)
+			s.isSavedReport = true
+			add(s)
 		}
 	}
 	addError := func(path string, err error) {

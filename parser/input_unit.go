@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"io"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/parser/intake"
 )
@@ -19,7 +20,7 @@ type Unit struct {
 
 // Units splits the inputs into sets that can be read separately without changing the result.
 func Units(inputs []string) []Unit {
-	all := expand(inputs)
+	all := slices.DeleteFunc(expand(inputs), func(s *source) bool { return s.isSavedReport })
 	joinPieces(all, nil)
 	again := func(s *source) string {
 		if s.label != "" {

@@ -143,6 +143,15 @@ func TestOwnOutputIsNoLog(t *testing.T) {
 	Run(t, dir, nil, "judge", "logs/scan", "--part", "0", "-o", "logs/part-0")
 	commands[truthFile], commands["part-0"] = "cluster --virtual", "judge"
 
+	// No log has these extensions.
+	for format, name := range map[string]string{"markdown": "report.md", "html": "report.html", "junit": "report.xml"} {
+		report := Run(t, dir, nil, "analyze", "virtual", "-o", format).Out
+		if err := os.WriteFile(filepath.Join(logs, name), report, 0o666); err != nil {
+			t.Fatal(err)
+		}
+		commands[name] = "analyze -o " + format
+	}
+
 	got := Run(t, dir, nil, "analyze", "logs")
 	if got.Code != want.Code || !bytes.Equal(got.Out, want.Out) {
 		t.Errorf("got exit code %d and\n%s\nwant %d and\n%s", got.Code, got.Out, want.Code, want.Out)

@@ -33,12 +33,13 @@ func compileHeads(patterns ...string) *regexp.Regexp {
 var documentHead = compileHeads(
 	`raftdiag steps \d+\n`, // scan and judge
 	`\{\s*"schema":\s*"raftdiag/(?:report|timeline|diff)/`,
-	`\{\s*"lines":\s*\d+,\s*"seconds":\s*[\d.e+-]+,\s*"groups":`, // check
-	`\{\s*"plan":\s*"[^"]*",\s*"seed":\s*\d+,\s*"impact":`,       // truth.json
-	`\{\s*"marks":\s*\[\s*\{\s*"tool":`,                          // grade
+	`\{\s*"lines":\s*\d+,\s*"seconds":\s*[\d.e+-]+,\s*"groups":`,   // check
+	`\{\s*"plan":\s*"[^"]*",\s*"seed":\s*\d+,\s*"impact":`,         // truth.json
+	`\{\s*"system":\s*"[^"]*",\s*"version":\s*"[^"]*",\s*"fault":`, // that of a recording
+	`\{\s*"marks":\s*\[\s*\{\s*"tool":`,                            // grade
 	`\{\s*"\$schema":\s*"[^"]*sarif[^}]*"name":\s*"raftdiag"`,
 	`\{"displayTimeUnit":"ms","otherData":\{"group":`, // Perfetto
-	`<\?xml [^>]*>\s*<testsuites name="raftdiag"`,
+	`(?:<\?xml [^>]*>\s*)?<testsuites name="raftdiag"`,
 	`<!doctype html>\n(?:<.*\n){0,8}<title>raftdiag</title>`,
 	`## `+states+` · `, // Markdown
 	`record,group,node,direction,peer,type,term,`,

@@ -23,14 +23,15 @@ func TestIs(t *testing.T) {
 		text string
 		want bool
 	}{
-		"a screen":             {firstScreen, true},
-		"saved on Windows":     {"\ufeff" + strings.ReplaceAll(firstScreen, "\n", "\r\n"), true},
-		"with standard error":  {"raftdiag: warning: read a.log: the file is empty\n\n" + firstScreen, true},
-		"standard error alone": {"raftdiag: warning: read a.log: the file is empty\n", true},
-		"stress":               {"Seed: 7\nLogs: out\nRunning --build\nok    start               5.1 s  24 writes\n\n" + firstScreen, true},
-		"kube":                 {"listing pods\n== etcd in namespace db: a, b, c\n" + firstScreen, true},
-		"run on several tests": {"\n=== 2 runs: TestA, TestB\n" + firstScreen, true},
-		"run on one test":      {"\n1 of 3 runs failed.\n" + firstScreen, true},
+		"a screen":                 {firstScreen, true},
+		"a recording's truth.json": {"{\n  \"system\": \"etcd\",\n  \"version\": \"3.6\",\n  \"fault\": \"none\"\n}", true},
+		"saved on Windows":         {"\ufeff" + strings.ReplaceAll(firstScreen, "\n", "\r\n"), true},
+		"with standard error":      {"raftdiag: warning: read a.log: the file is empty\n\n" + firstScreen, true},
+		"standard error alone":     {"raftdiag: warning: read a.log: the file is empty\n", true},
+		"stress":                   {"Seed: 7\nLogs: out\nRunning --build\nok    start               5.1 s  24 writes\n\n" + firstScreen, true},
+		"kube":                     {"listing pods\n== etcd in namespace db: a, b, c\n" + firstScreen, true},
+		"run on several tests":     {"\n=== 2 runs: TestA, TestB\n" + firstScreen, true},
+		"run on one test":          {"\n1 of 3 runs failed.\n" + firstScreen, true},
 
 		"an empty file":             {"", false},
 		"a log, then a screen":      {record + firstScreen, false},
