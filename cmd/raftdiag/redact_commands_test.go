@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -102,10 +103,14 @@ func TestProceduresStayValidShell(t *testing.T) {
 }
 
 func TestBackupSurvivesRedaction(t *testing.T) {
-	const logs = "../../fixtures/real/etcd-two-killed"
+	logs, err := filepath.Abs("../../fixtures/real/etcd-two-killed")
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	for _, format := range []string{"text", "markdown", "html", "json"} {
 		count := func(flags ...string) int {
-			out := Run(t, ".", nil, append([]string{"analyze", logs, "--full", "-o", format}, flags...)...).Out
+			out := Run(t, logs, nil, append([]string{"analyze", logs, "--full", "-o", format}, flags...)...).Out
 			return strings.Count(string(out), "$(date")
 		}
 		if got, want := count("--redact"), count(); got != want || format == "text" && want == 0 {
@@ -114,8 +119,8 @@ func TestBackupSurvivesRedaction(t *testing.T) {
 	}
 
 	var plain, redacted model.Report
-	_ = json.Unmarshal(Run(t, ".", nil, "analyze", logs, "-o", "json").Out, &plain) // the steps below are missing otherwise
-	_ = json.Unmarshal(Run(t, ".", nil, "analyze", logs, "-o", "json", "--redact").Out, &redacted)
+	_ = json.Unmarshal(Run(t, logs, nil, "analyze", logs, "-o", "json").Out, &plain) // the steps below are missing otherwise
+	_ = json.Unmarshal(Run(t, logs, nil, "analyze", logs, "-o", "json", "--redact").Out, &redacted)
 	for i, step := range plain.Answer.Steps {
 		checkSameStructure(t, "--redact", strings.Join(step.Run, "\n"), strings.Join(redacted.Answer.Steps[i].Run, "\n"))
 	}
