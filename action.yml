@@ -104,7 +104,7 @@ runs:
         set -uo pipefail
         words=()
         # Anybody can read the summary and the artifacts of a public repository.
-        case "$REDACT" in
+        case "${REDACT:-auto}" in
           true) words+=(--redact) ;;
           auto) [ "${IS_PRIVATE:-}" = true ] || words+=(--redact) ;;
           false) ;;
