@@ -122,7 +122,7 @@ func (u Unread) describe() (summary, ask string) {
 	}
 	if u.Incomplete {
 		summary, ask = u.Source+" could not be read to the end, and the rest may show a fault",
-			"copy "+u.Source+" again, or unpack it and pass the logs"
+			"copy "+u.Source+" again, or pass only the unpacked logs"
 	}
 	if u.CutEnds || u.CutStarts {
 		summary, ask = "lines of "+u.Source+" are truncated, and the missing text may show a fault",

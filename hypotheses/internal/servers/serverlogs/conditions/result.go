@@ -72,7 +72,7 @@ func (v *view) findEffect(e ending) *check.Result {
 		r.Began = s.since
 	}
 	if e.first == nil {
-		r.Says = cmp.Or(s.doubt, "no line shows a leader at the end of the logs")
+		r.Says = cmp.Or(s.doubt, "no recognised line shows a leader at the end of the logs")
 		return r
 	}
 
