@@ -192,7 +192,7 @@ func TestOKNeedsASignOfHealth(t *testing.T) {
 	}
 
 	checkAllClears(t, map[string]allClear{
-		"undated campaigns":  {files: file("n1.log", campaigns), shows: "No line shows a leader"},
+		"undated campaigns":  {files: file("n1.log", campaigns), shows: "No recognised line shows a leader"},
 		"only routine lines": {files: file("etcd.log", etcdLogs("info", `"msg":"saved snapshot"`, 0, 300)), shows: "neither a fault"},
 		"commits":            {files: file("etcd.log", compacts), isOK: true},
 		"a served client":    {files: file("api.log", clientIsServed(0)), isOK: true},
