@@ -23,15 +23,15 @@ type comparison struct {
 	isKnown  map[int]bool // by $N
 }
 
-// compareReplies takes the writes that reads have found. Without reads, it takes those that precede the doubted ones.
-func (r *run) compareReplies(doubted []write) comparison {
+// compareReplies takes the writes that reads have found.
+func (r *run) compareReplies() comparison {
 	c := comparison{Successes: journal.Successes{}, examples: map[journal.Reply]write{}, isKnown: r.readBack}
 	if r.declaresSuccess() {
 		return c
 	}
 
 	for _, w := range r.clients.listAcknowledged() {
-		if r.readBack[w.n] || r.Read == "" && w.n < doubted[0].n {
+		if r.readBack[w.n] {
 			c.Successes[w.reply]++
 			c.examples[w.reply] = w
 		}
@@ -43,7 +43,7 @@ func (c comparison) mayBeRefused(w write) bool { return !c.isKnown[w.n] && c.May
 
 // dropRefusals returns those of some writes that were certainly acknowledged. If none was, it returns an error instead.
 func (r *run) dropRefusals(writes []write) ([]write, error) {
-	c := r.compareReplies(writes)
+	c := r.compareReplies()
 	if acknowledged := slices.DeleteFunc(slices.Clone(writes), c.mayBeRefused); len(acknowledged) > 0 {
 		return acknowledged, nil
 	}
@@ -52,11 +52,7 @@ func (r *run) dropRefusals(writes []write) ([]write, error) {
 
 // checkNoRefusal returns an error if any of some writes may have been refused.
 func (r *run) checkNoRefusal(writes []write) error {
-	if len(writes) == 0 {
-		return nil
-	}
-
-	c := r.compareReplies(writes)
+	c := r.compareReplies()
 	if i := slices.IndexFunc(writes, c.mayBeRefused); i >= 0 {
 		return r.describeRefusal(c, writes[i])
 	}

@@ -34,8 +34,8 @@ func TestRefusalsAreNoLoss(t *testing.T) {
 			edit: checked, steps: "steady", timeout: short, outcome: unfinished, says: "got: error: exists"},
 		"all are refused": {write: "echo no leader", read: "cat $K", edit: withKeys, timeout: short,
 			outcome: model.StressUnreadable, says: "--ok TEXT.*: no leader"},
-		"refused without a majority": {write: mockWrite + " && echo done || echo timed out", steps: "majority-restart",
-			outcome: unfinished, says: "got: timed out"},
+		"refused without a majority": {write: "exec 2>&-; " + mockWrite + " && echo done || echo timed out", read: mockRead,
+			steps: "majority-restart", outcome: unfinished, says: "got: timed out"},
 
 		"lost with the usual reply": {write: "mkdir first 2>&- || echo $V >$K; echo stored at $N", read: "cat $K", edit: withKeys,
 			timeout: ample, outcome: model.StressLost},

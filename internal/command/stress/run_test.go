@@ -25,7 +25,7 @@ import (
 // The mock cluster has no Raft. Its nodes sleep, and a write creates a file in their shared folder if two of them exist.
 const (
 	mockNode  = `echo $$ >pid$I; echo $$ >>pids; echo ready; exec sleep 600`
-	mockWrite = `up=0; for p in $(cat pid[1-3]); do kill -0 $p 2>&- && up=$((up+1)); done; [ $up -ge 2 ] && : >k$N`
+	mockWrite = `up=0; for p in $(cat pid[1-3]); do kill -0 $p && up=$((up+1)); done; [ $up -ge 2 ] && : >k$N`
 	mockRead  = `[ -e k$N ]`
 
 	// onRestart begins a command that a node runs at each start but its first.

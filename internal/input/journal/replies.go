@@ -74,28 +74,14 @@ func (s Successes) MayRefuse(reply Reply) bool {
 	return addsFailure || isNew
 }
 
-// listEffective returns the $N of the writes that reads have found. In a run without reads, those count that precede the first
-// success without a majority.
-func (l *callLog) listEffective() map[int]bool {
-	hasReads := slices.ContainsFunc(l.calls, func(c call) bool { return !c.isWrite() })
-
-	firstDoubted := 0
-	if !hasReads && len(l.withoutMajority) > 0 {
-		firstDoubted = slices.Min(l.withoutMajority)
-	}
-
-	effective := map[int]bool{}
-	for _, c := range l.calls {
-		if isFound := c.ok && !c.isWrite(); isFound || c.n < firstDoubted {
-			effective[c.n] = true
-		}
-	}
-	return effective
-}
-
 // dropRefusals takes back the success of each write that no read has found, if its reply may be a refusal. It returns their $N.
 func (l *callLog) dropRefusals() map[int]bool {
-	isFound := l.listEffective()
+	isFound := map[int]bool{}
+	for _, c := range l.calls {
+		if c.ok && !c.isWrite() {
+			isFound[c.n] = true
+		}
+	}
 
 	found := Successes{}
 	for _, c := range l.calls {
