@@ -225,7 +225,8 @@ func (m *Masker) readMapped(line string) (payload.Mapped, bool) {
 	l := payload.Mapped{Line: line, ReadsAlike: func(other string) bool { return slices.Equal(m.capture(other), values) }}
 	key := values[0] + " " + strings.Map(zeroDigit, line)
 	if l.Read = m.probed[key]; len(l.Read) != len(line) {
-		if m.probedBytes += len(key); m.probedBytes > maxProbedBytes {
+		m.probedBytes += len(key)
+		if m.probedBytes > maxProbedBytes {
 			clear(m.probed)
 			m.probedBytes = 0
 		}

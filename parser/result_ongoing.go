@@ -85,7 +85,8 @@ func (p *reader) isUnexplainedFailure(got item.Outcome, it *item.Item) bool {
 	case rec.Level >= model.Warn:
 		return namesFailure || hasErrorField || scan.IsSpecific(class)
 	default: // such a line also follows each client that hangs up
-		return (hasErrorField || scan.IsSpecific(class) || guess.NamesError(rec.Msg)) && class != model.Closed
+		saysError := scan.BeginsWord([]string{"error"}, rec.Msg) // "failed" alone may describe a routine rejection
+		return (hasErrorField || scan.IsSpecific(class) || saysError) && class != model.Closed
 	}
 }
 

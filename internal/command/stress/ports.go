@@ -112,7 +112,12 @@ func (o *Options) findNamedPorts(ports []int) map[int]string {
 }
 
 // configuredPort matches an address on this machine, and a setting such as "raft_port: 7001".
-var configuredPort = regexp.MustCompile(`(?i)(?:(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\]|["'\s=]):|(?:\b|_)port["']?\s*[:=]\s*["']?)(\d{4,5})\b`)
+var configuredPort = regexp.MustCompile(`(?i)(?:` + localHost + `|` + portSetting + `)(\d{4,5})\b`)
+
+const (
+	localHost   = `(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\]|["'\s=]):`
+	portSetting = `(?:\b|_)port["']?\s*[:=]\s*["']?`
+)
 
 // findConfiguredPorts returns the ports in the scripts and configuration files that the commands name, each with such a file, apart from
 // the shared ones. Comments often have examples, and a larger file is a program or data.

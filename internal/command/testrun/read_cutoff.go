@@ -30,7 +30,9 @@ func findCutOff(runs []*gotest.Run) *gotest.Run {
 // addCutOff adds a report on a test without a result, if the other reports do not show that there is one.
 func (d *Diagnosis) addCutOff() {
 	isShown := slices.ContainsFunc(d.runs, func(run judgedRun) bool { return run.IsCutOff() })
-	if d.cutOff == nil || d.q.IsLive || isShown || len(d.runs) == 0 || len(d.failed) > 0 {
+	hasEndedEarly := d.cutOff != nil && !d.q.IsLive
+	wouldPass := len(d.runs) > 0 && len(d.failed) == 0
+	if !hasEndedEarly || !wouldPass || isShown {
 		return
 	}
 

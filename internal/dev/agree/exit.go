@@ -21,7 +21,8 @@ func CheckExit(r *model.Report) error {
 	}
 
 	state, passes := r.Answer.State, !r.Verdict.Worse(model.Degraded)
-	if state == model.Fine && !passes || (state == model.Down || state == model.Open) && passes {
+	mustPass, mustFail := state == model.Fine, state == model.Down || state == model.Open
+	if mustPass && !passes || mustFail && passes {
 		return fmt.Errorf("the state is %s, and the verdict %s", state, *r.Verdict)
 	}
 

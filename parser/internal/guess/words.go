@@ -104,9 +104,6 @@ func namesSetting(rest []byte) bool {
 // NamesFailure reports whether a message has a word for a failure and none for a recovery.
 func NamesFailure(msg []byte) bool { return classesIn(msg)&(failureWord|benignWord) == failureWord }
 
-// NamesError reports whether a message calls itself an error. Without a level, "failed" alone may describe a routine rejection.
-func NamesError(msg []byte) bool { return scan.BeginsWord([]string{"error"}, msg) }
-
 // IsUneventful reports whether a message names neither a failure nor a change of the cluster.
 func IsUneventful(msg []byte) bool {
 	return classesIn(msg)&(failureWord|slowWord) == 0 && !scan.BeginsWord(stateWords, msg)
