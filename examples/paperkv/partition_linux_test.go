@@ -67,8 +67,8 @@ func TestPowerLoss(t *testing.T) {
 		{name: "synced", env: "READS=linearizable", flags: withReads + once + ",isolate-leader", usesRequests: true,
 			output: `ok power-loss .*OK The cluster passed 3 steps`},
 
-		// A snapshot may have synced the log just before one of these.
-		{name: "unsynced-log", env: "FAULT=unsynced-log", flags: once + ":4", usesRequests: true, code: 3,
+		// A snapshot syncs the log. If one node took it just before the power loss, that node would keep every write.
+		{name: "unsynced-log", env: "FAULT=unsynced-log", nodeFlags: "-snapshot 100000", flags: once, usesRequests: true, code: 3,
 			output: `UNSAFE .*Step: power-loss \(cut the power.*Power loss: node\d lost its unsynced changes to log.jsonl`},
 
 		// That seed draws all-restart and power-loss.
