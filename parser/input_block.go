@@ -51,7 +51,8 @@ type block struct {
 	markers       []int32     // IDs of the system markers found in it
 	hasServerText bool        // see guess.Reader.IsServerText
 	outputs       []lineRange // of status commands
-	diagnostics   []lineRange // of the Rust compiler, and of raftdiag
+	diagnostics   []lineRange // of the Rust compiler
+	erased        []lineRange // raftdiag has printed them
 	routine       lineSet     // see hasNoError
 
 	reading    *meaning.Reading
@@ -86,6 +87,7 @@ type blockReader struct {
 	taken int64 // bytes of the source, unpacked
 	res   *Result
 	skip  bool // discarding the rest of an overlong line
+	own   ownoutput.Filter
 }
 
 // read fills b with the next block and reports whether there was one.
@@ -206,9 +208,10 @@ func (f *blockReader) fill(b *block, src *source) {
 	}
 
 	b.data, b.export = data, src.export
+	f.eraseOwnLines(b)
 	if b.offset == 0 {
-		src.dayOrder = stamp.FindDayOrder(data)
-		src.damage, src.cutWidth = findDamage(data)
+		src.dayOrder = stamp.FindDayOrder(b.data)
+		src.damage, src.cutWidth = findDamage(b.data)
 	}
 
 	b.dayOrder, b.damage, b.cutWidth = src.dayOrder, src.damage, src.cutWidth
@@ -217,7 +220,7 @@ func (f *blockReader) fill(b *block, src *source) {
 			src.binary, src.sniffed = f.taken, f.taken
 		}
 		b.last = true
-		b.cut = len(data) > 0 && data[len(data)-1] != '\n'
+		b.cut = len(b.data) > 0 && b.data[len(b.data)-1] != '\n'
 		if !errors.Is(err, io.EOF) {
 			src.err = readError(src, err)
 		}
@@ -254,7 +257,7 @@ func readError(src *source, err error) error {
 
 // open opens a source, decompressing it if necessary.
 func (f *blockReader) open(src *source) error {
-	f.carry, f.taken, f.skip = f.carry[:0], 0, false
+	f.carry, f.taken, f.skip, f.own = f.carry[:0], 0, false, ownoutput.Filter{}
 	if src.log != nil {
 		file := src.log.Open()
 		f.r, f.file = file, file
@@ -387,9 +390,6 @@ func (b *block) parse(p *reader) {
 			continue
 		}
 		if mayBeOfCargo(line) && (isRustcHead(line) && b.skipRustcDiagnostic(&rest) || isOfLibtest(line)) {
-			continue
-		}
-		if ownoutput.MayOpen(line) && b.skipOwnLines(offset, &rest) {
 			continue
 		}
 		if b.damage != NoDamage || ascii.HasSuffix(line, "…") {

@@ -102,16 +102,22 @@ func (r *Result) listOwnOutputs() {
 	}
 }
 
-// skipOwnLines takes the lines that raftdiag has printed into a log out of rest, and reports whether there are any. They begin with
-// the current line, at offset.
-func (b *block) skipOwnLines(offset int, rest *[]byte) bool {
-	size, lines := ownoutput.Measure(b.data[offset:])
-	if lines == 0 {
-		return false
+// eraseOwnLines empties the lines of b that raftdiag has printed into the log, before anything else looks at them.
+func (f *blockReader) eraseOwnLines(b *block) {
+	var erased []ownoutput.Span
+	b.data, erased = f.own.Erase(b.data)
+	for _, span := range erased {
+		b.erased = append(b.erased, lineRange{span.From, span.To})
 	}
+}
 
-	first := b.lines - 1
-	b.lines, *rest = first+int64(lines), b.data[offset+size:]
-	b.diagnostics = append(b.diagnostics, lineRange{first, b.lines})
-	return true
+// addErased records the erased lines of the source's next block.
+func (s *source) addErased(erased []lineRange) {
+	s.addDiagnostics(erased)
+	for _, r := range erased {
+		// A message of standard error is not worth a warning of its own.
+		if r.to-r.from > 1 {
+			s.erased += r.to - r.from
+		}
+	}
 }

@@ -62,6 +62,7 @@ type source struct {
 	orphans                int64 // rows without a header, and lines with an ambiguous group
 	undirected             int64 // messages not marked as sent or received
 	capped                 int64 // lines longer than maxLine
+	erased                 int64 // lines of raftdiag's own output
 	lostToCap              longLines
 	yearless               int64 // timestamps without a year
 	first, last            model.Stamp

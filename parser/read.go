@@ -413,6 +413,7 @@ func (f *streamJob) resolve(p *reader, b *block) []*block {
 
 	b.src.routine.addAll(b.routine, b.src.lines)
 	b.src.addDiagnostics(b.diagnostics)
+	b.src.addErased(b.erased)
 	for _, t := range b.errorTallies {
 		t.last += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)

@@ -211,7 +211,7 @@ func (f *streamJob) copyLines(p *reader, log *meaning.Log) {
 // fresh returns an unparsed block with the same lines.
 func (b *block) fresh() *block {
 	return &block{src: b.src, log: b.log, data: b.data, cut: b.cut, last: b.last, end: b.end, offset: b.offset, dayOrder: b.dayOrder,
-		damage: b.damage, cutWidth: b.cutWidth, export: b.export, reading: b.reading, isSampling: b.isSampling}
+		damage: b.damage, cutWidth: b.cutWidth, export: b.export, reading: b.reading, isSampling: b.isSampling, erased: b.erased}
 }
 
 // reset discards what was parsed of a block, and keeps the room for its items.

@@ -336,6 +336,9 @@ func (r *Result) addNotes(s *source, in model.Input) {
 		add("lines of %s are truncated at the start (hint: %s)", s.name, wholeLinesHint)
 	}
 
+	if s.erased > 0 {
+		add("%s: %s of raftdiag's own output skipped", s.name, count(s.erased, "line"))
+	}
 	if s.capped > 0 {
 		add("%s: %s longer than %d KiB; only the beginning was read", s.name, count(s.capped, "line"), maxLine>>10)
 	}

@@ -61,7 +61,7 @@ type SourceState struct {
 	Mapped                     mappedLines                      `json:",omitzero"`
 
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
-	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
+	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places, Erased             int64 `json:",omitempty"`
 
 	LostToCap     longLines `json:",omitzero"`
 	First, Last   model.Stamp
@@ -208,7 +208,7 @@ func (s *source) state(res *resolver) SourceState {
 		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
 		UnknownErrors: s.findUnknownErrors(), Versions: s.versions, WriterVersions: s.writerVersions, Tests: s.tests,
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
-		Capped: s.capped, LostToCap: s.lostToCap, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
+		Erased: s.erased, Capped: s.capped, LostToCap: s.lostToCap, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
 		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines, Flawed: s.flawed, Records: s.recordStats, Nodeless: s.nodeless,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 		BadStatements: s.badStatements, Piece: s.piece, FirstPiece: s.firstPiece, FailedTest: s.failedTest, Ending: s.ending,
@@ -421,7 +421,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		name: x.Name, path: x.Path, label: x.Label, node: model.NodeID(x.Node), pipe: x.Pipe,
 		copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
-		capped: x.Capped, lostToCap: x.LostToCap, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
+		erased: x.Erased, capped: x.Capped, lostToCap: x.LostToCap, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
 		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines, flawed: x.Flawed, recordStats: x.Records, nodeless: x.Nodeless,
 		badStatements: x.BadStatements, mapped: x.Mapped,
 		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,

@@ -231,32 +231,41 @@ func TestOwnOutputIsSkippedEverywhere(t *testing.T) {
 	}
 }
 
-// A log keeps exactly its events if a screen about another run is written into the same file.
-func TestScreenWithinLog(t *testing.T) {
+// A log keeps exactly its events if an output about another run is written into the same file, and a note counts those lines.
+func TestOutputWithinLog(t *testing.T) {
 	here, err := os.Getwd()
 	if err != nil {
 		t.Fatal(err)
 	}
 	log := readUnpacked(t, releasedPowerLoss+"/additions/json-healthy.log.gz")
 
-	countEvents := func(parts ...[]byte) int {
-		dir := t.TempDir()
+	dir := t.TempDir()
+	read := func(command string, parts ...[]byte) Answer {
 		if err := os.WriteFile(filepath.Join(dir, "job.log"), slices.Concat(parts...), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		return bytes.Count(Run(t, dir, nil, "events", "job.log").Out, []byte("\n"))
+		return Run(t, dir, nil, command, "job.log")
 	}
+	countEvents := func(parts ...[]byte) int { return bytes.Count(read("events", parts...).Out, []byte("\n")) }
 	want := countEvents(log)
 
-	for _, logs := range savedLogs {
-		for _, line := range []string{"analyze LOGS", "analyze LOGS --color always -o text", "analyze LOGS -o github", "timeline LOGS",
-			"run --logs LOGS -- false"} {
-			result := Run(t, here, nil, strings.Fields(strings.ReplaceAll(line, "LOGS", logs))...)
-			screen := slices.Concat(result.Err, result.Out)
-			if after, before := countEvents(log, screen), countEvents(screen, log); after != want || before != want {
-				t.Errorf("%s on %s: got %d events with it after the log and %d with it before, want %d", line, logs, after, before, want)
-			}
+	// The others print nothing about a run, and the samples of explain are real statements.
+	runs := slices.DeleteFunc(listSavedLines(t), func(args []string) bool {
+		isAboutRun := slices.Contains([]string{"analyze", "timeline", "check", "diff", "digest", "formats", "run", "watch"}, args[0])
+		return !isAboutRun || !strings.Contains(strings.Join(args, " "), "/")
+	})
+	for _, args := range sweep.Every(10, runs) {
+		result := Run(t, here, nil, args...)
+		output := slices.Concat(result.Err, result.Out)
+		if after, before := countEvents(log, output), countEvents(output, log); after != want || before != want {
+			t.Errorf("%q: got %d events with it after the log and %d with it before, want %d", args, after, before, want)
 		}
+	}
+
+	digest := Run(t, here, nil, "digest", "testdata/logs/stuck").Out
+	note := fmt.Sprintf("job.log: %d lines of raftdiag's own output skipped", bytes.Count(digest, []byte("\n")))
+	if got := read("analyze", log, digest).Out; !bytes.Contains(got, []byte(note)) {
+		t.Errorf("got %q, want %q", got, note)
 	}
 }
 

@@ -2,116 +2,118 @@ package ownoutput
 
 import "bytes"
 
-// A screen may follow the lines of a real log, as in the output of a CI job. Its quotes are indented below a heading:
-//
-//	Evidence
-//	  node2.log:35  sending message node=2 peer=1 type=AppendEntriesReply term=1 success=true
-//	  node1.log:94  sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=6
-//	                prev_log_term=1 entries=1 commit=6  ← the leader's append to node 2
-//
-// Only such paragraphs count, and the lines of standard error. Any other line may be the log's own.
+// An output may be among the lines of a real log, as in that of a CI job. extents.go says where each kind begins and ends.
 
-// maxParagraph limits the lines below a heading, and so the search for it.
-const maxParagraph = 500
+// A Filter takes the outputs of raftdiag out of a log. It gets the parts of one log in order. Its zero value is ready.
+type Filter struct {
+	open *extent // the output that the last line was part of, if that may continue
 
-var (
-	paragraphHead = compileHeads(headline, timelineTitle, `(?:Evidence|Events)\n`, `Harmless: "`, `  +\S+\.(?:log|txt|gz|jsonl?):\d+  `)
-	singleLine    = compileHeads(warningPrefix, annotation)
-)
-
-// withoutStamp removes the time with which GitHub Actions begins each line of a job's log.
-func withoutStamp(line []byte) []byte {
-	const size = len("2026-01-05T08:54:22.1234567Z ")
-	if len(line) >= size && line[size-2] == 'Z' && line[size-1] == ' ' && line[10] == 'T' {
-		return line[size:]
-	}
-	return line
+	// A step is the only paragraph of a screen that is wrapped without an indent.
+	isWithinStep bool
 }
 
-// MayOpen reports whether [Measure] can be above 0 at a line. It is cheap enough for every line of a log.
-func MayOpen(line []byte) bool {
-	if len(line) == 0 || line[0] == '{' {
-		return false
+// A Span is the lines from From, counted from 0, and before To.
+type Span struct{ From, To int64 }
+
+// Erase empties the lines of text that raftdiag has printed, in place, so that the others keep their numbers.
+// text is whole lines, and must not end after the offset that [Unfinished] returns, unless the log does.
+func (f *Filter) Erase(text []byte) (kept []byte, erased []Span) {
+	kept = text[:0]
+	copied, offset := 0, 0
+	for number := int64(0); offset < len(text); number++ {
+		line := firstLine(text[offset:])
+		if f.isOwn(line, text[offset:]) {
+			isEnded := line[len(line)-1] == '\n'
+			kept = append(kept, text[copied:offset]...)
+			if isEnded {
+				kept = append(kept, '\n')
+			}
+			copied, erased = offset+len(line), extend(erased, number)
+		}
+		offset += len(line)
 	}
 
-	line = withoutStamp(line)
-	if bytes.HasPrefix(line, []byte("\x1b[1")) { // bold
-		line = line[bytes.IndexByte(line, 'm')+1:]
+	if erased == nil {
+		return text, nil
 	}
-	if len(line) < 4 {
-		return false
-	}
-
-	switch string(line[:4]) {
-	case "DOWN", "IMPA", "RECO", "OK  ", "OK\x1b[", "UNKN", "UNSA", "NOTH", "NO R", "LOGG", "MAPP", "FAIL",
-		"Entr", "Evid", "Even", "Harm", "::er", "::wa", "::no":
-		return true
-	case "raft":
-		return bytes.HasPrefix(line, []byte(warningPrefix))
-	}
-	return line[0] == ' ' && beginsWithPosition(line)
+	return append(kept, text[copied:]...), erased
 }
 
-// beginsWithPosition reports whether an indented line begins with a word that ends with a digit, and then has two spaces.
-func beginsWithPosition(line []byte) bool {
-	word, rest, _ := bytes.Cut(bytes.TrimLeft(line, " "), []byte(" "))
-	return len(rest) > 0 && rest[0] == ' ' && word[len(word)-1]-'0' <= 9
+func extend(spans []Span, line int64) []Span {
+	if last := len(spans) - 1; last >= 0 && spans[last].To == line {
+		spans[last].To++
+		return spans
+	}
+	return append(spans, Span{line, line + 1})
 }
 
-// isBelowHeading reports whether a line, with its end, is indented or empty.
-func isBelowHeading(line []byte) bool {
-	line = withoutStamp(line)
-	return bytes.HasPrefix(line, []byte("  ")) || len(bytes.TrimRight(line, "\r\n")) == 0
+// isOwn reports whether raftdiag has printed the next line, with which rest begins.
+func (f *Filter) isOwn(line, rest []byte) bool {
+	if open := f.open; open != nil {
+		text := plain(withoutStamp(line))
+		isOfStep := open == screenExtent && (isStep(text) || f.isWithinStep && isNoRecord(text))
+		f.open, f.isWithinStep = nil, isOfStep && !bytes.HasSuffix(text, []byte(".\n")) && len(text) > 1
+
+		switch {
+		case open.closing != nil && open.closing.Match(text):
+			return true
+		case isOfStep, open.contains(text):
+			f.open = open
+			return true
+		}
+	}
+
+	if mayOpen(line) {
+		f.open = findExtent(rest)
+	}
+	return f.open != nil
 }
 
-// opensParagraph reports whether text begins with a heading.
-func opensParagraph(text []byte) bool {
+// findExtent returns the kind of output with which text begins, or nil.
+func findExtent(text []byte) *extent {
 	var head []byte
-	lines := 0
-	for line := range bytes.Lines(text) {
-		head = append(head, withoutStamp(line)...)
+	for range headLines {
+		line := firstLine(text)
+		text = text[len(line):]
+		head = append(head, withoutStamp(line[:min(len(line), HeadSize)])...)
+	}
 
-		// The second line shows that a headline is wrapped.
-		lines++
-		if lines == 2 {
-			break
+	head = plain(head)
+	for _, e := range extents {
+		if e.opening.Match(head) {
+			return e
 		}
 	}
-	return paragraphHead.Match(plain(head))
+	return nil
 }
 
-// Measure returns the size and the number of the lines at the start of text that raftdiag has printed, or 0.
-func Measure(text []byte) (size, lines int) {
-	isParagraph := opensParagraph(text)
-	for line := range bytes.Lines(text) {
-		isOwn := isParagraph && lines <= maxParagraph && isBelowHeading(line)
-		if lines == 0 {
-			isOwn = isParagraph || singleLine.Match(plain(withoutStamp(line)))
-		}
-		if !isOwn {
-			break
-		}
-		size, lines = size+len(line), lines+1
-	}
-	return size, lines
-}
-
-// Unfinished returns the offset of a paragraph that may continue after text, or else the length of text, which ends with a newline.
+// Unfinished returns the offset of a line that may begin an output, if too few lines follow it to tell. Otherwise it returns the
+// length of text, which ends with a newline.
 func Unfinished(text []byte) int {
-	offset := len(text)
-	for end, lines := len(text), 0; end > 0 && lines <= maxParagraph; lines++ {
+	offset, end := len(text), len(text)
+	for following := 0; end > 0 && following < headLines-1; following++ {
 		start := bytes.LastIndexByte(text[:end-1], '\n') + 1
-		line := text[start:end]
-
-		// A wrapped headline is known only with its second line.
-		isLastHeading := lines == 0 && !isBelowHeading(line)
-		if MayOpen(line) && (isLastHeading || opensParagraph(text[start:])) {
+		if mayOpen(text[start:end]) {
 			offset = start
-		}
-		if !isBelowHeading(line) {
-			break
 		}
 		end = start
 	}
 	return offset
+}
+
+// firstLine returns it with its newline.
+func firstLine(text []byte) []byte {
+	if end := bytes.IndexByte(text, '\n'); end >= 0 {
+		return text[:end+1]
+	}
+	return text
+}
+
+// withoutStamp removes the time with which GitHub Actions begins each line of a job's log.
+func withoutStamp(line []byte) []byte {
+	const size = len("2026-01-05T08:54:22.1234567Z ")
+	if len(line) >= size && string(line[size-2:size]) == "Z " && line[10] == 'T' {
+		return line[size:]
+	}
+	return line
 }

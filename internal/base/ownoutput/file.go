@@ -1,7 +1,7 @@
 // Package ownoutput recognises what raftdiag has printed or saved, in this release and earlier ones. Such a text quotes the logs of
 // some run, so reading it as a log would mix that run into the diagnosis of another.
 //
-// [Is] recognises a whole file by its start, which heads.go lists. [Measure] finds the quoting parts of a screen within a real log.
+// [Is] recognises a whole file by its start, which heads.go lists. A [Filter] takes an output out of a real log.
 // The output of events and data, the evidence, and the journal of stress are inputs, and are not recognised.
 package ownoutput
 
@@ -10,6 +10,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"math"
 	"regexp"
 )
 
@@ -36,6 +37,9 @@ var (
 
 	// watchRecord matches the lines of watch, which begin like such records.
 	watchRecord = compileHeads(watchLine)
+
+	// afterReport matches the remarks that follow the closing line of the Markdown and of a digest.
+	afterReport = compileHeads(`This document was cut to fit a comment `, `Not read in full: `)
 )
 
 // plain returns text without styles, a byte-order mark and carriage returns.
@@ -67,7 +71,8 @@ type kind uint8
 const (
 	foreign  kind = iota
 	document      // its start decides for the whole file
-	screen        // a log may follow it, if both were appended to one file
+	report        // a log may follow it, if both were appended to one file; a [Filter] knows all of its lines
+	screen        // likewise, but only a log's record differs from its prose
 )
 
 func classify(head []byte) kind {
@@ -75,6 +80,8 @@ func classify(head []byte) kind {
 	switch {
 	case documentHead.Match(rest):
 		return document
+	case reportHead.Match(rest):
+		return report
 	case screenHead.Match(rest), hasWarning && len(rest) == 0:
 		return screen
 	}
@@ -89,21 +96,42 @@ func Begins(head []byte) bool { return classify(head) != foreign }
 func Is(r io.Reader) bool {
 	in := bufio.NewReaderSize(r, HeadSize)
 	head, _ := in.Peek(HeadSize) // whoever reads the text as a log reports an error
-	if k := classify(head); k != screen {
+	k := classify(head)
+	if k == foreign || k == document {
 		return k == document
 	}
 
-	for {
-		line, err := in.ReadSlice('\n')
-		if line = plain(line); logRecord.Match(line) && !watchRecord.Match(line) {
-			return false
-		}
-
-		for errors.Is(err, bufio.ErrBufferFull) {
-			_, err = in.ReadSlice('\n')
-		}
-		if err != nil {
-			return true
+	var filter Filter
+	lines := bufio.NewScanner(in)
+	lines.Buffer(nil, math.MaxInt) // the HTML has its data in one line
+	lines.Split(splitFinished)
+	for lines.Scan() {
+		rest, _ := filter.Erase(lines.Bytes())
+		for line := range bytes.Lines(plain(rest)) {
+			if k.isForeign(line) {
+				return false
+			}
 		}
 	}
+	return true
+}
+
+// splitFinished is a [bufio.SplitFunc] for the parts that a [Filter] accepts.
+func splitFinished(data []byte, atEOF bool) (advance int, part []byte, err error) {
+	end := len(data)
+	if !atEOF {
+		end = Unfinished(data[:bytes.LastIndexByte(data, '\n')+1])
+	}
+	if end == 0 {
+		return 0, nil, nil
+	}
+	return end, data[:end], nil
+}
+
+// isForeign reports whether a plain line that a [Filter] has kept is no part of an output of this kind.
+func (k kind) isForeign(line []byte) bool {
+	if k == report {
+		return len(bytes.TrimSpace(line)) > 0 && !afterReport.Match(line)
+	}
+	return logRecord.Match(line) && !watchRecord.Match(line)
 }

@@ -24,6 +24,26 @@ const (
 		`\{"time":"[^"]*","state":"[a-z]+","previous":`
 
 	annotation = `::(?:error|warning|notice) (?:\S.*,)?title=Raft%3A`
+
+	// timelineView begins the other views of timeline.
+	timelineView = `The slowest of \d.* timed writes?:\n|The cluster was bootstrapped .*\. This is number \d|Key \S+\. |` +
+		`(?:Node )?\S+ led term \d+(?:\.|, and)|No line shows a leader of term \d+\.\n|` +
+		`\S+(?: reply)? from .+ to .+: [a-z][a-z ]+\.(?:.*\n){1,3}\n +node  |` +
+		`(?:Cluster|Group .+|Events)\n\n? +(?:node  |\d|No )`
+
+	diffText      = `(?:DIFFERENT|NO DIFFERENCE FOUND)\ngood  `
+	digestTitle   = `DIGEST of [\d,]+ lines?[,.] `
+	draftTitle    = `# \S+: what each kind of line means\.` // of formats learn
+	markdownTitle = `## ` + states + ` · `
+	jsonReport    = `\{\s*"schema":\s*"raftdiag/(?:report|timeline|diff)/`
+	jsonCheck     = `\{\s*"lines":\s*\d+,\s*"seconds":\s*[\d.e+-]+,\s*"groups":`
+	sarif         = `\{\s*"\$schema":\s*"[^"]*sarif[^}]*"name":\s*"raftdiag"`
+	junit         = `(?:<\?xml [^>]*>\s*)?<testsuites name="raftdiag"`
+	html          = `<!doctype html>\n(?:<.*\n){0,8}<title>raftdiag</title>`
+	perfetto      = `\{"displayTimeUnit":"ms","otherData":\{"group":`
+	csvHeader     = `record,group,node,direction,peer,type,term,`
+	mermaid       = `sequenceDiagram\n  (?:participant n\d|Note )`
+	shiViz        = `\Q(?<host>\S+) (?<clock>{.*?}) (?<time>\S+) (?<event>.*)\E`
 )
 
 func compileHeads(patterns ...string) *regexp.Regexp {
@@ -31,46 +51,33 @@ func compileHeads(patterns ...string) *regexp.Regexp {
 }
 
 var documentHead = compileHeads(
-	`raftdiag steps \d+\n`, // scan and judge
-	`\{\s*"schema":\s*"raftdiag/(?:report|timeline|diff)/`,
-	`\{\s*"lines":\s*\d+,\s*"seconds":\s*[\d.e+-]+,\s*"groups":`,   // check
+	`raftdiag steps \d+\n`,                                         // scan and judge
 	`\{\s*"plan":\s*"[^"]*",\s*"seed":\s*\d+,\s*"impact":`,         // truth.json
 	`\{\s*"system":\s*"[^"]*",\s*"version":\s*"[^"]*",\s*"fault":`, // that of a recording
 	`\{\s*"marks":\s*\[\s*\{\s*"tool":`,                            // grade
-	`\{\s*"\$schema":\s*"[^"]*sarif[^}]*"name":\s*"raftdiag"`,
-	`\{"displayTimeUnit":"ms","otherData":\{"group":`, // Perfetto
-	`(?:<\?xml [^>]*>\s*)?<testsuites name="raftdiag"`,
-	`<!doctype html>\n(?:<.*\n){0,8}<title>raftdiag</title>`,
-	`## `+states+` · `, // Markdown
-	`record,group,node,direction,peer,type,term,`,
-	`sequenceDiagram\n  (?:participant n\d|Note )`,
-	regexp.QuoteMeta(`(?<host>\S+) (?<clock>{.*?}) (?<time>\S+) (?<event>.*)`), // ShiViz
 	`#!/bin/sh\n# Collects the status and logs of `,
-	`# \S+: what each kind of line means\.`, // formats learn
 
-	// The lines of digest, and the samples in the guides of explain, cannot be told from a log that follows them.
-	`DIGEST of [\d,]+ lines?[,.] `,
+	// The samples in the guides of explain cannot be told from a log that follows them.
 	`# (?:Structured logs(?: in .*)?|Statements on .*|Tracing .* with rafttrace|What raftdiag check covers|Field names|`+
 		`How other wordings are guessed|Exports and collectors|Commit latency|Mappings|Packs and format files|`+
 		`How the output of test runners is read|Which lines are statements|Details of raftdiag stress)\n\n`,
 )
 
+var reportHead = compileHeads(digestTitle, draftTitle, markdownTitle, jsonReport, jsonCheck, sarif, junit, html,
+	perfetto, csvHeader, mermaid, shiViz)
+
 var screenHead = compileHeads(
 	headline, watchLine, annotation,
 
 	// timeline and demo
-	timelineTitle,
-	`The slowest of \d.* timed writes?:\n|The cluster was bootstrapped .*\. This is number \d|Key \S+\. `,
-	`(?:Node )?\S+ led term \d+(?:\.|, and)|No line shows a leader of term \d+\.\n`,
-	`\S+(?: reply)? from .+ to .+: [a-z][a-z ]+\.(?:.*\n){1,3}\n +node  `,
-	`(?:Cluster|Group .+|Events)\n\n? +(?:node  |\d|No )`,
+	timelineTitle, timelineView,
 
 	// run, stress and kube
 	`=== \d.* runs?: |\d[\d, of]* runs? (?:failed\.|broke an invariant of Raft|violated the safety of Raft)`,
 	`(?:[A-Z$].*\n){0,3}Logs: .+\n(?:.*\n)*?(?:ok|FAIL) +[a-z-]+ +\d+\.\d s `,
 	`(?:listing pods\n|== .+ in namespace \S+: )`,
 
-	`(?:DIFFERENT|NO DIFFERENCE FOUND)\ngood  `,
+	diffText,
 	`[A-Z][A-Z ]+ LOGS OF .*\n +runs  |## [A-Z][a-z ]+ logs of .*\n\nLeft: runs `, // grade
 
 	`raftdiag finds out why a Raft cluster is stuck\.|proposal-dropped:\n  [a-z-]+, `, // the help, and cluster --list-faults

@@ -1,6 +1,8 @@
 package ownoutput
 
 import (
+	"bytes"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -13,8 +15,12 @@ Evidence
   node2.log:35  sending message node=2 peer=1 type=AppendEntriesReply term=1
                 success=true
 
-Next step: log the result of each send on nodes 2 and 3.
+Next step: log the result of each send
+on nodes 2 and 3.
 `
+	cutDigest = "DIGEST of 9 lines. It makes no diagnosis.\n\n08:00:00.4 node 1 node1.log:8 INFO proposing node=1\n"
+	cutReport = "{\n  \"schema\": \"raftdiag/report/v1\",\n  \"text\": \"proposing node=1\"\n"
+
 	record = `time=2026-03-04T10:00:00Z level=INFO msg=proposing node=1` + "\n"
 )
 
@@ -38,6 +44,8 @@ func TestIs(t *testing.T) {
 		"undated lines, then one":   {"node 1 became leader\n" + firstScreen, false},
 		"a screen, then a log":      {firstScreen + record, false},
 		"a long screen, then a log": {strings.Repeat(firstScreen, 1000) + record, false},
+		"a digest, then a log":      {cutDigest + "Shown: 1 of 1 kind.\nnode 1 became leader\n", false},
+		"a report, then a log":      {cutReport + "}\n" + record, false},
 		"a warning, then a log":     {"raftdiag: running 3 nodes\nnode 1 became leader\n", false},
 		"the journal of stress":     {`{"schema":"raftdiag/stress/v1","what":"began"}` + "\n", false},
 		"event lines":               {`{"time":"2026-03-04T10:00:00Z","node":"1","kind":"boot"}` + "\n", false},
@@ -49,37 +57,54 @@ func TestIs(t *testing.T) {
 	}
 }
 
-// Only the headline, the headings and what is indented below them are taken out of a log, with or without the times of a CI job.
-func TestMeasure(t *testing.T) {
-	const log = "node 1 became leader\n  node 2 follows\nEntry 7 stored\n    raft_test.go:12: node 3 follows\n"
-	want := log + "Next step: log the result of each send on nodes 2 and 3.\n" + log
+// erase passes a text to a filter in parts of about size bytes, and returns the lines that are left, without their stamps.
+func erase(t *testing.T, text string, size int) string {
+	var filter Filter
+	var kept, held []byte
+	for part := range slices.Chunk([]byte(text), size) {
+		held = append(held, part...)
+		end := Unfinished(held[:bytes.LastIndexByte(held, '\n')+1])
+		rest, _ := filter.Erase(slices.Clone(held[:end]))
+		kept, held = append(kept, rest...), held[end:]
+	}
+	rest, _ := filter.Erase(held)
+	kept = append(kept, rest...)
 
-	for _, stamp := range []string{"", "2026-01-05T08:54:22.1234567Z "} {
-		var text []byte
-		for line := range strings.Lines(log + firstScreen + "raftdiag: the input is kept\n" + log) {
-			text = append(text, stamp+line...)
+	if got, want := bytes.Count(kept, []byte("\n")), strings.Count(text, "\n"); got != want {
+		t.Errorf("got %d lines, want %d", got, want)
+	}
+
+	var left strings.Builder
+	for line := range bytes.Lines(kept) {
+		if len(line) > 1 {
+			left.Write(withoutStamp(line))
 		}
+	}
+	return left.String()
+}
 
-		var kept strings.Builder
-		for offset := 0; offset < len(text); {
-			line, _, _ := strings.Cut(string(text[offset:]), "\n")
-			size, _ := Measure(text[offset:])
-			if size == 0 || !MayOpen([]byte(line)) {
-				kept.WriteString(strings.TrimPrefix(line, stamp) + "\n")
-				size = len(line) + 1
+// The lines of a log stay, wherever a read ends, and with or without the times of a CI job.
+func TestErase(t *testing.T) {
+	const undated = "node 1 became leader\n  node 2 follows\nEntry 7 stored\n    raft_test.go:12: node 3 follows\n── test 2 ──\n"
+
+	for name, c := range map[string]struct{ output, log string }{
+		"a screen":     {firstScreen + "raftdiag: the input is kept\n", undated},
+		"a digest":     {cutDigest + "Shown: 1 of 1 kind.\n", undated},
+		"a cut digest": {cutDigest, record},
+		"a report":     {cutReport + "}\n", undated},
+		"a cut report": {cutReport, undated},
+	} {
+		for _, stamp := range []string{"", "2026-01-05T08:54:22.1234567Z "} {
+			var text strings.Builder
+			for line := range strings.Lines(c.log + c.output + c.log) {
+				text.WriteString(stamp + line)
 			}
 
-			// A reader that has only a part of a paragraph must wait for the rest.
-			for end := offset + 1; end < offset+size; end++ {
-				if text[end-1] == '\n' && Unfinished(text[:end]) != offset {
-					t.Errorf("the paragraph at %d is not unfinished at %d", offset, end)
+			for _, size := range []int{1, 50, text.Len()} {
+				if got, want := erase(t, text.String(), size), c.log+c.log; got != want {
+					t.Errorf("%s, with the stamp %q, in parts of %d: got\n%s\nwant\n%s", name, stamp, size, got, want)
 				}
 			}
-			offset += size
-		}
-
-		if kept.String() != want {
-			t.Errorf("with the stamp %q: got\n%s\nwant\n%s", stamp, kept.String(), want)
 		}
 	}
 }
