@@ -61,6 +61,10 @@ func TestScripts(t *testing.T) {
 				return !sweep.IsFull(), nil
 			}
 
+			if cond == "namespaces" {
+				return exec.Command("unshare", "-Urn", "true").Run() == nil, nil
+			}
+
 			file, ok := strings.CutPrefix(cond, "exists:")
 			if !ok {
 				return false, fmt.Errorf("unknown condition %q", cond)

@@ -61,7 +61,7 @@ These run only if --steps names them:
 
 %s
 On Linux with user namespaces, or as root, nodes and clients reach only each other.
-Download in --build, or pass --host-network. With that flag, and elsewhere, stress
+Download in --build, or pass --host-network, which is required elsewhere. stress then
 refuses to start if a port of the commands is in use, or a server responds to --get.
 Without namespaces, a default or random run also skips partitions, and says so. So it
 does for power-loss, which also needs /dev/fuse.

@@ -55,9 +55,12 @@ func TestPartitions(t *testing.T) {
 
 	// That seed draws a partition.
 	runAll(t, append(cases,
-		partitionCase{name: "fallback", flags: "--steps random,steady --seed 7", isRestricted: true,
+		partitionCase{name: "fallback", flags: "--host-network --steps random,steady --seed 7", isRestricted: true,
 			output: `No partitions: namespaces cannot be .* skip .* ok steady .*Not tested: partitions \(namespaces cannot be`},
-		partitionCase{name: "no fallback by name", flags: "--steps bridge", isRestricted: true, code: 64, output: `bridge cannot be staged`},
+		partitionCase{name: "no fallback by name", flags: "--host-network --steps bridge", isRestricted: true, code: 64,
+			output: `bridge cannot be staged`},
+		partitionCase{name: "no host network unasked", flags: "--steps start", isRestricted: true, code: 64,
+			output: `cannot be isolated.*pass --host-network`},
 	))
 }
 

@@ -14,15 +14,16 @@ import (
 )
 
 // Another cluster may have the same ports, and no check can rule that out, since addresses are also in configuration files. So nodes and
-// clients share a network namespace from which they reach nothing else. The choice is made once, before the first start: a cluster
-// that fails there is never started on the host.
+// clients share a network namespace from which they reach nothing else. Only the user can choose the host's network,
+// even where there can be no namespace.
 
 // chooseNetwork sets o.home and o.ports. On the host's network, it returns an error if another server may get the run's requests.
 // If it succeeds, the caller must call release after the last command has ended.
 func (o *Options) chooseNetwork(ctx context.Context) (release func(), err error) {
 	if !o.UsesHostNetwork {
 		if o.home, err = network.OpenPlain(o.listServerPorts(o.listPorts(o.firstPort))...); err != nil {
-			fmt.Fprintf(o.Progress, "Using the host's network: %v.\n", err)
+			return nil, exit.Usagef("the run cannot be isolated, so its test keys and messages could reach another cluster: %v "+
+				"(hint: stop any cluster that has the same addresses, and pass --host-network)", err)
 		}
 	}
 

@@ -13,11 +13,13 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -49,6 +51,15 @@ type mockCase struct {
 	says    string // matches the error, or else what the journal says of the end
 }
 
+// The mocks use no port, so they can run on any machine.
+var lacksNamespaces = sync.OnceValue(func() bool {
+	n, err := network.OpenPlain()
+	if err == nil {
+		n.Close()
+	}
+	return err != nil
+})
+
 func (c mockCase) run(ctx context.Context, t *testing.T, dir string) (*journal.Journal, error) {
 	steps, err := ParseSteps(strings.Split(cmp.Or(c.steps, "start"), ","), c.read != "")
 	if err != nil {
@@ -67,6 +78,7 @@ func (c mockCase) run(ctx context.Context, t *testing.T, dir string) (*journal.J
 	if c.fourth != "" {
 		o.Procfile.Names, o.Procfile.Commands = append(o.Procfile.Names, "d"), append(o.Procfile.Commands, c.fourth)
 	}
+	o.UsesHostNetwork = lacksNamespaces()
 	if c.edit != nil {
 		c.edit(&o)
 	}
