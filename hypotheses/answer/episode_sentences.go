@@ -127,6 +127,8 @@ func (s *Source) sayUnlocated(g *model.Group, e *model.Episode, v phrase.Values)
 		return Say("trouble-open", v)
 	case e.Impact == model.SlowedBy && len(e.Suspects) == 1 && SeesCommits(g): // writes commit, and the doubt is about one step
 		return ToSentence(e.Summary)
+	case !HasBeginning(e) && ShowsCommit(g): // the doubt is about the input, such as a damaged file
+		return Say("health-unknown", v)
 	}
 	return Say("commits-unknown", v)
 }

@@ -64,6 +64,7 @@ var sentences = map[string]string{
 	"entry-slow":       "Entry {index} committed late, and the logs do not show which stage delayed it.",
 	"minor-trouble":    "Errors [are|were] logged, with no sign that they [block|blocked] writes.",
 	"trouble-open":     "These logs do not show whether writes commit after the quoted line.",
+	"health-unknown":   "Some writes commit, but these logs do not show that the cluster is healthy.",
 	"fine":             "No fault found in {this|these} {count} {line|lines}.",
 	"fine-commits":     "Writes commit, and no fault was found in {this|these} {count} {line|lines}.",
 	"fine-status":      "No entries were uncommitted when the status was taken.",
