@@ -139,6 +139,11 @@ var owedCases = []scriptCase{
 	{name: "healthy", play: func(s *script) { s.serve(8) }, state: model.Fine},
 	{name: "no results", omitted: []string{"proposal done"}, play: func(s *script) { s.serve(8) },
 		state: model.Fine, says: "until they are applied, and do not show the clients' results"},
+	{name: "only a failure", omitted: []string{"proposal done"}, state: model.Fine, says: "do not show a client's success",
+		play: func(s *script) {
+			s.log(2, "proposal failed", `error="not the leader"`)
+			s.serve(8)
+		}},
 	{name: "no applies", omitted: []string{"proposal done", "applied"}, play: func(s *script) { s.serve(8) },
 		state: model.Fine, says: "show neither applying nor the clients' results"},
 
@@ -320,6 +325,14 @@ var owedCases = []scriptCase{
 			s.log(1, "proposal failed", "index=%d error=timeout", s.last)
 		}
 	}},
+	{name: "each committed write fails", state: model.Down, says: "8 writes in a row failed, although leader 1 commits entries",
+		omitted: []string{"proposal done"}, play: func(s *script) {
+			for range 8 {
+				s.serve(1)
+				s.log(1, "proposal failed", `index=%d error="no space left on device"`, s.last)
+				s.idle(3)
+			}
+		}},
 	{name: "voters lost in a restart", omitted: []string{"starting node"}, state: model.Down, rule: "conf-not-applied",
 		play: func(s *script) {
 			for n := 1; n <= 3; n++ {

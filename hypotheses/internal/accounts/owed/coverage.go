@@ -97,13 +97,18 @@ func findLastReceipt(l *timeline.Lane, peer model.NodeID) (last timeline.Proof) 
 // DescribeReach says up to which step the logs follow a write, if they do not follow it to the client's result. It is empty otherwise,
 // and if they show no commit.
 func (j *Judge) DescribeReach() string {
+	results := "the clients' results"
+	if j.writes.Failed+j.writes.Rejected+j.writes.Refused > 0 {
+		results = "a client's success"
+	}
+
 	switch hasResults := j.writes.Stage == model.ToResult; {
 	case !j.committed.OK(), hasResults && j.logs(model.Applied):
 		return ""
 	case j.logs(model.Applied):
-		return "the logs follow writes until they are applied, and do not show the clients' results"
+		return "the logs follow writes until they are applied, and do not show " + results
 	case hasResults:
 		return "the logs show commits and the clients' results, and do not show that entries are applied"
 	}
-	return "the logs follow writes to their commit, and show neither applying nor the clients' results"
+	return "the logs follow writes to their commit, and show neither applying nor " + results
 }

@@ -65,7 +65,7 @@ func isTimeout(p timeline.Proof) bool { return p.Event().Kind == model.ProposalT
 // missing log may have it.
 func (j *Judge) findLastServed() timeline.Proof {
 	if j.writes.Stage != model.ToResult {
-		if first := j.findTimeoutsDespiteCommits(); first.OK() {
+		if first := j.findFailuresDespiteCommits(); first.OK() {
 			return first.Lane.Proof(max(first.I-1, 0))
 		}
 		return j.committed
@@ -79,29 +79,29 @@ func (j *Judge) findLastServed() timeline.Proof {
 	return j.lastSuccess
 }
 
-// findTimeoutsDespiteCommits returns the first of the newest timeouts, if there is one for each entry that commits among and after them.
-// During a stall none commits, and after it none times out.
-func (j *Judge) findTimeoutsDespiteCommits() (first timeline.Proof) {
+// findFailuresDespiteCommits returns the first of the newest failures, if there is one for each entry that commits among and after them.
+// During a stall none commits, and after it none fails.
+func (j *Judge) findFailuresDespiteCommits() (first timeline.Proof) {
 	ten := j.lastingTenure()
-	if ten == nil || !j.logs(model.ProposalTimedOut) {
+	if ten == nil || j.writes.Failed == 0 {
 		return first
 	}
 
-	timeouts := j.listAfter(ten.Lane.Proof(ten.Begin), model.ProposalTimedOut)
+	failures := withOutcome(j.listResultsAfter(ten.Lane.Proof(ten.Begin)), model.WriteFailed)
 	commitAt := func(k int) int {
-		commit, _ := ten.Lane.CommitAt(j.placeAfter(ten.Lane, timeouts[k]))
+		commit, _ := ten.Lane.CommitAt(j.placeAfter(ten.Lane, failures[k]))
 		return int(commit)
 	}
 
 	rises := 0
-	for k := len(timeouts) - 2; k >= 0; k-- {
+	for k := len(failures) - 2; k >= 0; k-- {
 		if commitAt(k) < commitAt(k+1) {
 			rises++
 		}
-		e := timeouts[k].Event()
+		e := failures[k].Event()
 		isOfCommitted := e.Has(model.HasIndex) && int(e.Index) <= commitAt(k)
-		if isOneEach := int(j.commit)-commitAt(k) <= len(timeouts)-k; isOneEach && (rises > 1 || isOfCommitted) {
-			first = timeouts[k]
+		if isOneEach := int(j.commit)-commitAt(k) <= len(failures)-k; isOneEach && (rises > 1 || isOfCommitted) {
+			first = failures[k]
 		}
 	}
 
