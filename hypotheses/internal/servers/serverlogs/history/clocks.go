@@ -12,6 +12,7 @@ import (
 const (
 	second     = model.Stamp(time.Second)
 	clockSlack = model.Stamp(3e7) // timestamps of simultaneous events may be this far out of order
+	minSkew    = 30 * second      // a smaller offset may be a delay
 	maxClocks  = 128              // clocks are not compared in larger clusters
 )
 
@@ -205,7 +206,40 @@ func (e *Evidence) findClockBounds() [][]model.Stamp {
 			}
 		}
 	})
+
+	e.boundByStepDowns(ahead)
 	return ahead
+}
+
+// boundByStepDowns adds that a member learns of a leader before that steps down. One that was paused may read an old message later,
+// so this counts only if its whole log is later.
+func (e *Evidence) boundByStepDowns(ahead [][]model.Stamp) {
+	type tenure struct {
+		leader *Member
+		group  string
+		term   model.Term
+	}
+
+	leads, ends := map[tenure]bool{}, map[tenure]model.Stamp{}
+	for _, f := range e.Facts {
+		if f.Time == model.NoStamp || !f.hasNonzeroTerm() {
+			continue
+		}
+
+		own := tenure{f.By, f.Group, f.Term}
+		if f.Sign == model.RoleTaken {
+			if leads[own] && f.Role != model.Leader {
+				ends[own] = f.Time
+			}
+			leads[own] = f.Role == model.Leader
+		}
+
+		end, hasEnded := ends[tenure{f.About, f.Group, f.Term}]
+		if hasEnded && f.Sign == model.LeaderKnown && e.FactsBy[f.By.Index][0].Time > end+minSkew {
+			at := &ahead[f.By.Index][f.About.Index]
+			*at = min(*at, end-f.Time-second)
+		}
+	}
 }
 
 // shiftClocks returns copies of the logs with each member's offset subtracted from its timestamps.

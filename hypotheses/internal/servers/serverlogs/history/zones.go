@@ -107,7 +107,7 @@ func measureZone(a, b []sharedEvent) (ahead model.Stamp, ok bool) {
 // measureSkew returns by how much the clock of b is ahead of that of a, if events at separate times agree on one
 // offset, and on no other. Periodic events agree on several.
 func measureSkew(a, b []sharedEvent) (ahead model.Stamp, ok bool) {
-	const minSkew, maxSkew, minApart = 30 * second, 3600 * second, 5 * second
+	const maxSkew, minApart = 3600 * second, 5 * second
 	type pair struct{ at, offset model.Stamp }
 	var pairs []pair
 	for _, x := range a {
