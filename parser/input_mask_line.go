@@ -37,7 +37,8 @@ func (m *Masker) IsListed(record string) bool {
 	return m.isMapped(record) || payload.IsStatement(record)
 }
 
-// maskIfListed masks a statement or a mapped line as it is in a file, and does no more than that, since it is called for each line.
+// maskIfListed masks a statement, a mapped line or openraft's entries as they are in a file, and does no more than that, since it is
+// called for each line.
 func (m *Masker) maskIfListed(raw []byte) []byte {
 	line := string(restoreColours(spellJournalBytes(raw)))
 	if records := m.formats.flattenOTLP(raw); records != nil && payload.IsStatement(records[0]) {

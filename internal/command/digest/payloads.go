@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/payload"
 )
 
-// Statements and mapped lines arrive without their other fields. The rest of masking is too slow for every line, so it rewrites only
-// what the page shows.
+// Statements and mapped lines arrive without their other fields, and openraft's entries without their payloads. The rest of masking
+// is too slow for every line, so it rewrites only what the page shows.
 
 // quote returns a line as the page shows it.
 func (p *page) quote(text string) string { return p.redactText(p.mask(text)) }

@@ -10,6 +10,7 @@
 //	entries=[{"Term":2,"Index":139,"Data":"azEzNg=="}]   entries=[{"Term":2,"Index":139,"Data":"***"}]
 //	Entries:[2/5 EntryNormal "put k v"]                  Entries:[2/5 EntryNormal "***"]
 //	Entries:[{Term:8 Command:set x}]                     Entries:[{Term:8 Command:***}]
+//	entries=[T1-N1.2:normal:set x]                       entries=[T1-N1.2:normal:***]
 package payload
 
 import (
@@ -27,7 +28,7 @@ const separator = `(?:\\*["'])?(?:=|:(?: ?(?:b?\\*["']|[\[{(]|\w+[({])|\S))`
 var (
 	// Only a line about entries may have a payload. In others, data and command mean a directory or a program.
 	entryWords  = []string{"propos", "append", "entry", "entries", "commit", "apply", "applied", "submit", "sending message", "received message"}
-	entryPhrase = newSearch(`(?i)\bMsg[A-Z]|client.?request`, "msg", "client")
+	entryPhrase = newSearch(`(?i)\bMsg[A-Z]|client.?request|\bpayload[:=] ?Normal\(`, "msg", "client", "payload")
 
 	// key matches what precedes a payload.
 	key = newSearch(`(?i)(?:\b(?:data|payload|command|cmd|proposal)`+separator+`|\bEntry(?:Normal|ConfChange|ConfChangeV2) \\*")`,
@@ -67,11 +68,15 @@ func MaskRead(line string, read func(line string) Reading) string {
 	return line
 }
 
-// MaskFields is the first step of [MaskRead], and the faster one. It masks the fields that a statement may not show.
+// MaskFields is the first step of [MaskRead], and the faster one. It masks the fields that a statement may not show, and the
+// payloads of openraft, which a part of the line would no longer identify.
 func MaskFields(line string, read func(line string) Reading) string {
 	plain := WithoutColour(line)
 	if secrets := findSecrets(plain, read); len(secrets) > 0 {
-		return replace(plain, secrets, secret.mask)
+		return maskOpenraft(replace(plain, secrets, secret.mask))
+	}
+	if masked := maskOpenraft(plain); masked != plain {
+		return masked
 	}
 	return line
 }
