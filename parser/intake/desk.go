@@ -212,7 +212,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 	case packing != Unpacked:
 		if p.depth == 0 && p.packed == 0 {
 			// The caller decompresses a plain log itself, so this check must not consume the stream.
-			ok, err := d.plainWithin(head, packing)
+			ok, err := d.plainWithin(ctx, in, packing)
 			if ok {
 				return true, err
 			}
@@ -261,8 +261,9 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 	return d.readText(ctx, f, p, in, whole)
 }
 
-// plainWithin reports whether the head of a packed stream unpacks to plain text.
-func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
+// plainWithin reports whether a packed stream unpacks to plain text. It consumes nothing.
+func (d *Desk) plainWithin(ctx context.Context, in *bufio.Reader, packing Packing) (bool, error) {
+	head, _ := in.Peek(headSize)
 	z, err := Unpack(strings.NewReader(string(head)), packing)
 	if err != nil {
 		return true, nil // the caller's reader will report the error
@@ -278,7 +279,10 @@ func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
 	if PackingOf(inner) != Unpacked || IsArchive(inner) {
 		return false, nil
 	}
-	return !d.detectFormat(inner, errors.Is(err, io.EOF)).needsConversion(), nil
+	if d.detectFormat(inner, errors.Is(err, io.EOF)).needsConversion() {
+		return false, nil
+	}
+	return !d.isNewestFirstAhead(ctx, in, packing, inner, false), nil
 }
 
 // explainTruncation rewords the error of truncated data.

@@ -8,8 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// newestFirst reports whether the lines' timestamps decrease. Lines with only a timestamp are tracked separately: the web
-// pages of log services put one above each line, in the viewer's time zone.
+// newestFirst reports whether the lines' timestamps decrease.
 func newestFirst(head []byte) bool {
 	var o recordOrder
 	for line := range bytes.Lines(head) {
@@ -22,7 +21,7 @@ func newestFirst(head []byte) bool {
 		if end == 0 {
 			continue
 		}
-		if _, alone := parseTimeCell(text); alone || strings.HasPrefix(text, journalTime) {
+		if isOnlyTime(text) {
 			o.outer.add("alone", t)
 			continue
 		}
@@ -33,6 +32,13 @@ func newestFirst(head []byte) bool {
 		}
 	}
 	return o.isNewestFirst(3)
+}
+
+// isOnlyTime reports whether a line has nothing but a timestamp. Such lines are tracked separately: the web pages of log services put
+// one above each line, in the viewer's time zone.
+func isOnlyTime(line string) bool {
+	_, isAlone := parseTimeCell(line)
+	return isAlone || strings.HasPrefix(line, journalTime)
 }
 
 // findInnerTime returns the program's own time in what follows a collector's. The prefix before it identifies the writer, and so
