@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"strings"
 
@@ -41,7 +42,7 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 		case s.pipe:
 			var in io.ReadCloser
 			if in, err = r.spool(ctx, s, o); err != nil {
-				s.err = err
+				s.err, s.isDamaged = err, true
 				out = append(out, s)
 				continue
 			}
@@ -52,9 +53,14 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 		}
 
 		var refusal *intake.Refusal
+		var failure *fs.PathError
 		switch {
 		case errors.As(err, &refusal):
-			s.err, s.isDamaged = fmt.Errorf("read %s: %w", s.name, err), refusal.HidesText()
+			s.err, s.isDamaged = fmt.Errorf("read %s: %w", s.name, err), intake.HidesLog(refusal)
+			out = append(out, s)
+		case errors.As(err, &failure) && !s.pipe:
+			s.err = readError(s, failure.Err)
+			s.isDamaged = true
 			out = append(out, s)
 		case err != nil || found == nil: // plain text; other errors surface when it is read
 			out = append(out, s)
@@ -70,7 +76,7 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 			for _, l := range found.Logs {
 				part := &source{name: s.name + "/" + l.Name, path: s.path, label: s.label, node: s.node, log: l, archive: h, writerName: intake.Writer(s.name + "/" + l.Name)}
 				if l.Err != nil {
-					part.err = fmt.Errorf("read %s: %w", part.name, l.Err)
+					part.err, part.isDamaged = fmt.Errorf("read %s: %w", part.name, l.Err), intake.HidesLog(l.Err)
 				}
 				h.logs = append(h.logs, part)
 				out = append(out, part)

@@ -1,15 +1,19 @@
 package parser
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
+
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // eachFile visits the regular files below dir that are not hidden. It follows links to directories, each directory once. It returns
-// the error of dir itself, and passes those of the directories below it to fail.
-func eachFile(dir string, visited map[string]bool, visit func(path string, info fs.FileInfo), fail func(dir string, err error)) error {
+// the error of dir itself, and passes to fail those of the directories below it, and of the possible logs that it cannot examine.
+func eachFile(dir string, visited map[string]bool, visit func(path string, info fs.FileInfo), fail func(path string, err error)) error {
 	real, err := filepath.EvalSymlinks(dir)
 	if err != nil || visited[real] {
 		return err
@@ -28,7 +32,11 @@ func eachFile(dir string, visited map[string]bool, visit func(path string, info 
 
 		path := filepath.Join(dir, d.Name())
 		switch info, err := os.Stat(path); {
+		case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ELOOP): // a link to no file, as the kubelet leaves them
 		case err != nil:
+			if !intake.NoLog(filepath.Ext(path)) {
+				fail(path, err)
+			}
 		case info.IsDir():
 			if err := eachFile(path, visited, visit, fail); err != nil {
 				fail(path, err)

@@ -98,7 +98,7 @@ type source struct {
 	cutWidth      int  // see findDamage
 	hasOwnRaft    bool // see meaning.Reading.HasOwnRaft
 	isOnLibrary   bool // see meaning.Reading.IsOnLibrary
-	isDamaged     bool // err is that of a cut or corrupt file
+	isDamaged     bool // err may hide lines of a log: the file is cut, corrupt, refused or cannot be opened
 	isSkipped     bool // it is the log of another program; see passOver
 	hasBystanders bool // other programs write in it too; see markBystanders
 
@@ -298,15 +298,16 @@ func expandOne(in, label string, add func(*source)) {
 	}
 
 	hint := "pass files, directories, LABEL=FILE, or - for standard input"
+	isPattern := strings.ContainsAny(in, "*?[") // one without a match names no log
 	switch {
-	case strings.ContainsAny(in, "*?["):
+	case isPattern:
 		err = errors.New("no file matches")
 	case errors.Is(err, fs.ErrNotExist):
 		err = errors.New("no such file or directory")
 	case errors.Is(err, fs.ErrPermission):
 		err, hint = errors.New("permission denied"), "run raftdiag as a user with read access, or copy the file"
 	}
-	add(&source{name: in, label: label, err: fmt.Errorf("read %s: %w (hint: %s)", in, err, hint)})
+	add(&source{name: in, label: label, err: fmt.Errorf("read %s: %w (hint: %s)", in, err, hint), isDamaged: !isPattern})
 }
 
 func fileSource(name, label string, info fs.FileInfo) *source {
@@ -332,7 +333,9 @@ func walk(dir, label string, add func(*source)) {
 		}
 	}
 	addError := func(path string, err error) {
-		add(&source{name: path, err: fmt.Errorf("read %s: %w", path, unwrapPath(err))})
+		// The root of a mounted volume has this directory, which only the superuser can list.
+		mayHideLog := filepath.Base(path) != "lost+found"
+		add(&source{name: path, err: fmt.Errorf("read %s: %w", path, unwrapPath(err)), isDamaged: mayHideLog})
 	}
 
 	if err := eachFile(dir, map[string]bool{}, addLog, addError); err != nil {

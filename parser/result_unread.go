@@ -103,7 +103,7 @@ func (r *Result) AddDamaged(inputs ...model.Input) {
 	}
 }
 
-// Incomplete returns the logs about Raft, the damaged files and the archives that could not be read to their end.
+// Incomplete returns the inputs that may be logs of nodes, and could not be read to their end or at all.
 func (r *Result) Incomplete() []string {
 	names := slices.Clone(r.damaged)
 	for _, in := range r.Inputs {

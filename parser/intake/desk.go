@@ -255,6 +255,8 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 			f.Form = "tar"
 		}
 		return false, d.readTar(ctx, f, contextReader{ctx, in}, p.name, p.depth+1)
+	case HidesLog(Foreign(head)):
+		return false, Foreign(head)
 	case Foreign(head) != nil:
 		return p.depth == 0 && p.packed == 0, errNotLog
 	}
@@ -327,16 +329,30 @@ func (d *Desk) readMember(ctx context.Context, f *Found, p streamOrigin, r io.Re
 	in, release := borrowReader(&headReaders, r, headSize)
 	defer release()
 
+	head, _ := in.Peek(headSize)
+	isPacked, before := PackingOf(head) != Unpacked, len(f.Logs)
+
 	_, err := d.readStream(ctx, f, p, in)
+	_, isRefused := errors.AsType[*Refusal](err)
 	switch {
 	case err == nil, errors.As(err, &archiveLimitError{}), endsEarly(err):
 		return err
-	case errors.Is(err, errEncoding):
+	case errors.Is(err, errNotLog), errors.Is(err, errOnlyMark):
+		f.Passed++
+	case isRefused && len(f.Logs) == before:
 		f.Logs = append(f.Logs, &Log{Name: p.name, Err: err, text: &storedText{in: &d.kept}})
+	case isRefused, isPacked:
+		f.noteUnread(p.name, err)
 	default:
 		f.Passed++
 	}
 	return nil
+}
+
+// noteUnread records that a member which may be a log was not read to its end.
+func (f *Found) noteUnread(name string, why error) {
+	f.Passed++
+	f.unread = cmp.Or(f.unread, fmt.Errorf("%s: %w", name, why))
 }
 
 // isTooDeep reports whether the archive of this name is not opened, and notes it in f.
@@ -432,13 +448,13 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 
 		if x.Flags&1 != 0 {
 			locked++
-			f.Passed++
+			f.noteUnread(name, &Refusal{"it is encrypted", "unpack the archive and pass the directory"})
 			continue
 		}
 
 		in, err := x.Open()
 		if err != nil {
-			f.Passed++
+			f.noteUnread(name, &Refusal{err.Error(), "unpack the archive and pass the directory"})
 			continue
 		}
 

@@ -3,6 +3,7 @@ package intake
 import (
 	"bytes"
 	"io"
+	"regexp"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
@@ -12,6 +13,21 @@ import (
 // names iconv too.
 var errEncoding = &Refusal{"it is in UTF-32, or in UTF-16 without a byte-order mark, so convert it with iconv",
 	"iconv -f UTF-16LE -t UTF-8 FILE, or with -f UTF-32"}
+
+// errEncodingOfOther is [errEncoding] for a file that is no log: other text, or binary data that resembles such an encoding.
+var errEncodingOfOther = &Refusal{errEncoding.Why, errEncoding.Hint}
+
+// logSign matches a time of day, the key of a time, or a term of Raft.
+var logSign = regexp.MustCompile(`(?i)\d:\d\d:\d\d|\b(?:ts|time|timestamp)["=]|raft|leader|vote|append|commit|\bterm\b`)
+
+// refuseEncoding returns the error for a file in an encoding that is not read, given its start.
+func refuseEncoding(head []byte) error {
+	narrow := bytes.ReplaceAll(head, []byte{0}, nil)
+	if isText(narrow) && logSign.Match(narrow) {
+		return errEncoding
+	}
+	return errEncodingOfOther
+}
 
 // newDecoder removes a byte-order mark, and converts UTF-16 that has one to UTF-8. All other bytes stay, even invalid ones.
 func newDecoder() transform.Transformer { return unicode.BOMOverride(transform.Nop) }

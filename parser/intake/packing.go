@@ -143,26 +143,38 @@ type Refusal struct{ Why, Hint string }
 
 func (r *Refusal) Error() string { return r.Why + " (hint: " + r.Hint + ")" }
 
-// HidesText reports whether text is lost with the refused input. An empty file has none, and what seems to be in UTF-32 may be binary.
-func (r *Refusal) HidesText() bool { return r != errOnlyMark && r != errEncoding }
+// HidesLog reports whether err refuses an input that may be a log, or contain one.
+func HidesLog(err error) bool {
+	r, ok := errors.AsType[*Refusal](err)
+	return ok && r != errOnlyMark && r != errEncodingOfOther
+}
 
 // An archiveLimitError reports that a limit shared by all members of an archive was exceeded.
 type archiveLimitError struct{ *Refusal }
 
 func (e archiveLimitError) Unwrap() error { return e.Refusal }
 
-// Foreign returns an error naming the file type if the first bytes show that a file is not a log.
+// Foreign returns an error naming the file type if the first bytes show that a file is not a log. It is a [Refusal] if the file may
+// contain one.
 func Foreign(head []byte) error {
-	for _, m := range [...]struct{ magic, what, hint string }{
+	type fileType struct{ magic, what, hint string }
+	for _, m := range [...]fileType{
 		{"7z\xbc\xaf\x27\x1c", "a 7-Zip archive", "unpack it and pass the directory"},
 		{"Rar!\x1a\x07", "a RAR archive", "unpack it and pass the directory"},
 		{"\x04\x22\x4d\x18", "compressed with lz4", "unpack it first, as in lz4 -dc FILE | raftdiag analyze"},
+		{"LPKSHHRH", "a systemd journal", "export it as text, as in journalctl --file FILE -o json"},
+	} {
+		if hasPrefix(head, m.magic) {
+			return &Refusal{m.what + ", not a log", m.hint}
+		}
+	}
+
+	for _, m := range [...]fileType{
 		{"\x7fELF", "a program", "pass the log that it wrote"},
 		{"SQLite format 3", "a database", "pass the log, not the data"},
 		{"\x89PNG", "a picture", "pass the log as text"},
 		{"\xff\xd8\xff", "a picture", "pass the log as text"},
 		{"%PDF", "a PDF document", "pass the log as text"},
-		{"LPKSHHRH", "a systemd journal", "export it as text, as in journalctl --file FILE -o json"},
 	} {
 		if hasPrefix(head, m.magic) {
 			return fmt.Errorf("%s, not a log (hint: %s)", m.what, m.hint)

@@ -142,7 +142,7 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	head, _ := in.Peek(headSize)
 	shape := d.detectFormat(head, whole)
 	if shape.err != nil {
-		return false, shape.err
+		return false, refuseEncoding(head)
 	}
 	if !shape.isUTF16 && !isText(head) {
 		return p.depth == 0, errNotLog
