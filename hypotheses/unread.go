@@ -23,7 +23,7 @@ type Unread struct {
 	Nodeless string // if Lines were read but name no node, the failure that they show
 	Group    string // of those lines
 
-	Incomplete bool // its end could not be read; Lines is not set
+	Incomplete bool // it could not be read in full; Lines is not set
 
 	CutEnds, CutStarts bool // many lines have lost that part; Lines is not set
 
@@ -121,8 +121,8 @@ func (u Unread) describe() (summary, ask string) {
 		ask = "log the node's ID in each line, or pass one log per node"
 	}
 	if u.Incomplete {
-		summary, ask = u.Source+" could not be read to the end, and the rest may show a fault",
-			"copy "+u.Source+" again, or pass only the unpacked logs"
+		summary, ask = u.Source+" could not be read in full, and may show a fault",
+			"correct what the warning or the note about "+u.Source+" names, or leave that input out"
 	}
 	if u.CutEnds || u.CutStarts {
 		summary, ask = "lines of "+u.Source+" are truncated, and the missing text may show a fault",

@@ -240,9 +240,9 @@ func (f *blockReader) inspect(s []byte, src *source) {
 	src.sniffed += int64(len(s))
 }
 
-// readError words the error of a source, and marks the source if that shows it to be damaged.
+// readError words the error of a source, and marks the source as damaged.
 func readError(src *source, err error) error {
-	src.isDamaged = src.kind != intake.Unpacked
+	src.isDamaged = true
 
 	switch {
 	case errors.Is(err, io.ErrUnexpectedEOF):
