@@ -14,6 +14,7 @@
 // [Judge] runs one judge for each kind of evidence. The judges are in the groups of internal/, and the doc of each group lists its
 // packages. A group imports only those in earlier rows, and a test in internal/dev/repo checks that.
 //
+//	programs  the judge that follows what waits; only a build with the tag paths uses it
 //	shared    what the judges have in common: results, the catalogue of findings, and what each log shows
 //	where     the step at which writes stop, and the rows H1 to H5; it knows no cause
 //	why       the rule that a program breaks: in logs, in traces, or in its use of a library

@@ -168,9 +168,12 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 		isCutOff := false
 		t.Visit(names[i], func(lives []*timeline.Timeline) {
 			isCutOff = lives[0].IsCutOff
-			if c := calls[names[i]]; c != nil {
+			switch c := calls[names[i]]; {
+			case c != nil:
 				groups[i] = judgeCalls(lives, checks, c)
-			} else {
+			case followsPaths:
+				groups[i] = judgeByPaths(lives, checks, o.Allowed)
+			default:
 				groups[i] = judgeMessages(lives, checks)
 			}
 

@@ -5,6 +5,7 @@ import (
 	"go/token"
 	"go/types"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -17,8 +18,8 @@ import (
 
 const modelPath = "github.com/raftdiag/raftdiag/model"
 
-// chooseFile is the only one that makes an answer. Masking and redaction work on a copy, by reflection.
-const chooseFile = "/hypotheses/answer/choose.go"
+// answerFile matches those that make an answer, one for each of the two judges. Masking and redaction work on a copy, by reflection.
+var answerFile = regexp.MustCompile(`/hypotheses/(answer/choose|internal/programs/derive/answer)\.go$`)
 
 var findingTypes = []string{"Finding", "StateFinding", "CauseFinding", "Findings"}
 
@@ -42,7 +43,7 @@ var loadModule = sync.OnceValues(func() ([]*packages.Package, error) {
 	return packages.Load(config, "github.com/raftdiag/raftdiag/...")
 })
 
-// Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
+// Only one file of a judge makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
 func TestAnswerIsMadeOnce(t *testing.T) {
 	made := 0
 	for _, p := range loadSource(t) {
@@ -52,7 +53,7 @@ func TestAnswerIsMadeOnce(t *testing.T) {
 
 			for _, at := range s.listAnswerWrites() {
 				made++
-				if !strings.HasSuffix(name, chooseFile) {
+				if !answerFile.MatchString(name) {
 					t.Errorf("%s makes or changes an answer (hint: make it a finding, or an input of Choose)", p.Fset.Position(at))
 				}
 			}

@@ -31,6 +31,10 @@ var stacks = map[string]stack{
 		{"dev"},
 	},
 	"hypotheses/internal/": {
+		{"programs/doc.go", "programs/run", "programs/finding"},
+		{"programs/waits", "programs/exchange"},
+		{"programs/paths", "programs/choose"},
+		{"programs/derive"},
 		{"shared"},
 		{"where"},
 		{"why"},

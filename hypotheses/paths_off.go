@@ -1,0 +1,5 @@
+//go:build !paths
+
+package hypotheses
+
+const followsPaths = false
