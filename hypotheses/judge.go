@@ -1,6 +1,7 @@
 package hypotheses
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -167,6 +168,11 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 
 		isCutOff := false
 		t.Visit(names[i], func(lives []*timeline.Timeline) {
+			if g, ok := judgeSameIDs(lives); ok {
+				groups[i] = g
+				return
+			}
+
 			isCutOff = lives[0].IsCutOff
 			switch c := calls[names[i]]; {
 			case c != nil:
@@ -203,6 +209,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Report {
 	o.names = t.Names
 	ends, latencies := check.Endings{}, listLatencies(groups)
+	sameIDs := listSameIDs(groups)
 	groups, histories := mergeServerLogs(groups, ends, t.Speakers(), o)
 	groups = mergeStatuses(groups, t.Answers(), o)
 	completeTables(groups, histories, t.Answers(), o)
@@ -224,6 +231,15 @@ func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Rep
 	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic, System: o.System, IsTested: isTested}
 	for i := range groups {
 		g := &groups[i]
+
+		// Whatever the other evidence has added is about the merged clusters as well.
+		if summary := cmp.Or(sameIDs[g.Group], findSameIDs(histories, g.Group)); summary != "" {
+			*g = newSameIDsGroup(g.Group, summary)
+			delete(ends, g.Group)
+			delete(latencies, g.Group)
+			delete(data, i)
+		}
+
 		g.TestRun = o.Test
 		decision.Allow(g, o.Allowed)
 		decision.SetAsideUnproven(g, o.Stress, o.MayStemFromBlindLoss)

@@ -45,6 +45,7 @@
 //
 //	lane_merge.go        merges a node's strips into a lane and drops duplicates
 //	lane_numbered.go     does the same for a trace, by the numbers of its lines
+//	lane_concurrent.go   finds two logs of one node that two processes have written at the same time
 //	lane_incarnation.go  finds process restarts; lane_life.go finds repeated bootstraps
 //	lane_instance.go     drops what a stopped instance logs after its successor has started
 //	lane_walk.go         indexes a lane in one pass; lane_scan.go and lane_lookup.go query the result

@@ -36,20 +36,23 @@ func (c *column) appendStrip(f *sourceFeed, s *strip) {
 	c.n += s.n
 }
 
+// A nodeLog is the rows that one log, with its rotated files, has for a lane.
+type nodeLog struct {
+	feed     *sourceFeed // of its last file
+	col      *column
+	time     int64 // first timestamp
+	last     int64 // first timestamp of its last file
+	isTraced bool
+}
+
 // mergeSegments merges a lane's segments into one column from the pool. Rows of one source keep their line order, sources
 // are ordered by time, and duplicates are dropped. The order of the inputs only breaks ties.
 func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 	slices.SortStableFunc(segments, func(a, b segment) int {
 		return cmp.Or(cmp.Compare(a.feed.order, b.feed.order), cmp.Compare(a.feed.index, b.feed.index))
 	})
-	type source struct {
-		feed *sourceFeed
-		col  *column
-		time int64 // first timestamp
-		last int64 // first timestamp of its last file
-	}
 
-	var sources []source
+	var sources []nodeLog
 	forwards := 0
 	for i := 0; i < len(segments); {
 		j := i
@@ -68,7 +71,8 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 
 		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts
 		// before both ends of its predecessor: if the clock was set back there, the predecessor ends early too.
-		next := source{feed: segments[i].feed, col: col, time: col.firstTime()}
+		next := nodeLog{feed: segments[i].feed, col: col, time: col.firstTime()}
+		next.isTraced = slices.ContainsFunc(segments[i:j], func(g segment) bool { return g.strip != nil && g.strip.tracer != nil })
 		n := len(sources)
 		isNextFile := n > 0 && next.feed.continues && next.feed.order == sources[n-1].feed.order+1
 
@@ -84,7 +88,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		i = j
 	}
 
-	slices.SortStableFunc(sources, func(a, b source) int {
+	slices.SortStableFunc(sources, func(a, b nodeLog) int {
 		if a.time == 0 && b.time == 0 {
 			return 0
 		}
@@ -98,6 +102,8 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		sources[0].col.forwards = forwards
 		return sources[0].col
 	}
+
+	concurrent := findConcurrentLogs(sources)
 
 	// Sources rarely overlap, so allocate once and append.
 	total := 0
@@ -115,7 +121,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		ascends = ascends && nextAscends && next.time != 0
 	}
 
-	col.forwards = forwards
+	col.forwards, col.concurrent = forwards, concurrent
 	return col
 }
 

@@ -370,6 +370,8 @@ type column struct {
 	tick int64
 	// lacksLateLines is set once dropLateLines has examined the rows.
 	lacksLateLines bool
+	// concurrent is set if the rows may be those of two processes. mergeSegments sets it, without the node.
+	concurrent *ConcurrentLogs
 
 	provenance
 }
