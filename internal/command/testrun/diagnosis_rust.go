@@ -189,13 +189,14 @@ func (d *Diagnosis) judgeInTurn(ctx context.Context, shared *gotest.Run, p *exce
 		}
 	}
 
-	for k, c := range all {
+	inTurn := all.countInTurn(shared.Results)
+	for k, c := range all[:inTurn] {
 		end := int64(math.MaxInt64)
 		if k+1 < len(all) {
 			end = all[k+1].from
 		}
 
-		run := judgedRun{TestRun: shared.TestRun}
+		run := judgedRun{TestRun: shared.TestRun, isMixed: mayRunBeside(shared, all[:k], c), toSplit: separateRustTests}
 		i := slices.IndexFunc(d.silent, func(r silentRun) bool {
 			isInTurn := r.Turn[0] <= c.from && max(c.from, c.lastReceipt) < r.Turn[1]
 			return r.Shared == shared && isInTurn && r.Turn[1] <= end
@@ -210,7 +211,21 @@ func (d *Diagnosis) judgeInTurn(ctx context.Context, shared *gotest.Run, p *exce
 			return err
 		}
 	}
+
+	// A failed test gets a report of its own from silentTests.
+	if inTurn < len(all) && shared.Outcome != model.TestFailed {
+		run := shared.TestRun
+		run.Unsplit = separateRustTests
+		d.runs = append(d.runs, judgedRun{TestRun: run, name: d.name(run), report: openReport(run, mixedClusters, run.Unsplit)})
+	}
 	return nil
+}
+
+// mayRunBeside reports whether one of the earlier clusters may still log beside c. The result before c proves nothing if tests run in
+// parallel, since it may be that of any test. With -q, only a result among the messages of c shows that they do.
+func mayRunBeside(shared *gotest.Run, earlier clusters, c *cluster) bool {
+	isParallel := shared.IsParallel || hasResultIn(shared.Results, c.from, c.lastReceipt)
+	return isParallel && slices.ContainsFunc(earlier, func(o *cluster) bool { return !o.hasEnded() })
 }
 
 // judgeLines judges the lines of p in [from, end), and drops those before them from p.

@@ -19,7 +19,17 @@ type cluster struct {
 	lastReceipt int64 // the line, or 0
 	hasVote     bool  // a vote request has been received
 	isStopped   bool
-	strays      int // appends that were received before any vote request, and so come from the leader of another cluster
+	stopped     map[string]bool // the nodes that have not started again
+	strays      int             // appends that were received before any vote request, and so come from the leader of another cluster
+}
+
+// hasEnded reports whether all nodes have logged their stop before the next cluster started.
+func (c *cluster) hasEnded() bool { return len(c.stopped) >= len(c.nodes) }
+
+// hasResultIn reports whether any of the sorted lines at which tests have ended is in (from, to].
+func hasResultIn(results []int64, from, to int64) bool {
+	i, _ := slices.BinarySearch(results, from+1)
+	return i < len(results) && results[i] <= to
 }
 
 // clusters are in the order of their starts.
@@ -65,6 +75,17 @@ func (all clusters) startTogether() bool {
 	return n > 1 && all[n-1].lastReceipt > 0 && all[n-2].lastReceipt == 0 && !all[n-2].isStopped
 }
 
+// countInTurn returns how many clusters precede the first that still runs when the next one starts: it has not stopped, and no test has
+// ended since its start. results are the lines at which tests have ended.
+func (all clusters) countInTurn(results []int64) int {
+	for k := 1; k < len(all); k++ {
+		if previous := all[k-1]; !previous.hasEnded() && !hasResultIn(results, previous.from, all[k].from) {
+			return k - 1
+		}
+	}
+	return len(all)
+}
+
 // clusterStarts tracks the nodes that boot with an empty Raft log.
 type clusterStarts struct {
 	all  clusters
@@ -82,6 +103,11 @@ func (c *clusterStarts) observe(e *model.Event) {
 	switch newest := c.all[len(c.all)-1]; e.Kind {
 	case model.Stopped:
 		newest.isStopped = true
+		newest.stopped[nameNode(e)] = true
+	case model.Booted:
+		if c.next == nil { // otherwise it may be a node of the next cluster
+			delete(newest.stopped, nameNode(e))
+		}
 	case model.Received:
 		newest.lastReceipt = e.Pos.Line
 		newest.hasVote = newest.hasVote || e.Type == model.MsgVote
@@ -91,19 +117,26 @@ func (c *clusterStarts) observe(e *model.Event) {
 	}
 }
 
-func (c *clusterStarts) observeStart(e *model.Event) {
+// nameNode returns the key of an event's node in a cluster, or "" if the node is unknown.
+func nameNode(e *model.Event) string {
 	node := e.Writer
 	if e.Node != 0 {
 		node = e.Node.String()
 	}
+	if node != "" && gotest.IsTestName(e.Group) { // the group already tells its cluster from the others
+		node += " " + e.Group
+	}
+	return node
+}
+
+func (c *clusterStarts) observeStart(e *model.Event) {
+	node := nameNode(e)
 	if node == "" {
 		return
 	}
-	if gotest.IsTestName(e.Group) { // the group already tells its cluster from the others
-		node += " " + e.Group
-	}
 
-	started := &cluster{from: e.Pos.Line, nodes: map[string]bool{node: true}, needsVotes: e.Config != nil && len(e.Config.Voters) > 1}
+	started := &cluster{from: e.Pos.Line, nodes: map[string]bool{node: true}, stopped: map[string]bool{},
+		needsVotes: e.Config != nil && len(e.Config.Voters) > 1}
 	switch n := len(c.all); {
 	case n == 0:
 		c.all = clusters{started}

@@ -39,6 +39,8 @@ type libtestReader struct {
 	serial  int      // the loose lines between a name and its result, minus the others
 
 	current, lastResult int64 // lines
+	results             []int64
+	hasNames            bool // it prints the name of each test, so it runs without -q
 
 	listed  model.TestOutcome // of the tests below the latest "failures:" or "successes:"
 	section *Run              // whose captured output follows
@@ -110,7 +112,7 @@ func (b *libtestReader) progress(at span, text string) {
 	if m := libtestName.FindStringSubmatch(text); m != nil {
 		b.end("ok") // its result was appended to a line of output; the list of failures corrects this
 		b.started, text, b.message = b.find(m[1]), text[len(m[0]):], rustText{}
-		b.started.Aborted = true
+		b.started.Aborted, b.hasNames = true, true
 	}
 
 	if m := libtestResult.FindStringSubmatch(text); m != nil && b.started != nil {
@@ -134,6 +136,7 @@ func (b *libtestReader) end(result string) {
 
 	b.started, b.message, r.Aborted = nil, rustText{}, false
 	r.Turn, b.lastResult = [2]int64{b.lastResult, b.current}, b.current
+	b.results = append(b.results, b.current)
 	switch result {
 	case "ok":
 		r.Outcome, b.ended = model.TestPassed, append(b.ended, r)
@@ -147,6 +150,9 @@ func (b *libtestReader) end(result string) {
 func (b *libtestReader) print(at span, text string) {
 	if libtestMarks.MatchString(text) {
 		b.lastResult = at.line
+	}
+	if b.lastResult == at.line || strings.HasPrefix(text, ".") { // any format of a log line may follow the dot of -q
+		b.results = append(b.results, at.line)
 	}
 	if libtestDots.MatchString(text) {
 		return
@@ -235,6 +241,9 @@ func (b *libtestReader) abort() {
 // assignLoose gives each loose line to its test where that is known, and otherwise to a run that all tests share.
 func (b *libtestReader) assignLoose() {
 	shared := newRustRun(b.crate, "")
+	shared.Results = b.results
+	shared.IsParallel = b.hasNames // with one thread, each line would be between a name and its result
+
 	errorsInTurn := map[int]int{}
 	for _, p := range b.loose {
 		if p.isError {

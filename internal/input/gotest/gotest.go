@@ -45,6 +45,10 @@ type Run struct {
 	Shared *Run
 	Turn   [2]int64 // the lines of the previous result, and of its own; the second is 0 if unknown
 
+	// Of the Shared run of Rust tests: the lines at which a test has ended, and whether libtest is known to have used several threads.
+	Results    []int64
+	IsParallel bool
+
 	// ToCapture says how to get the lines of a test into the output of its Runner, apart from those of other tests.
 	ToCapture string
 
