@@ -274,6 +274,7 @@ type NodeState struct {
 	Sources []string `json:"sources"` // the inputs that it wrote, if their content shows that
 
 	CountsFromZero bool `json:"-"` // its indexes of 0 are those of the first entry, and not of an empty log
+	IsUnattributed bool `json:"-"` // it stands for a log of one of the members, and no line shows of which
 
 	// For the commands of remedies.
 

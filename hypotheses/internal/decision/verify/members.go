@@ -24,8 +24,11 @@ func (in *Input) hasStatus(nodes []string, statuses ...model.MemberStatus) bool 
 
 func checkMember(in *Input, c model.Claim) string {
 	isOtherProgram := func(name string) bool {
-		hasLog := slices.ContainsFunc(in.Group.Nodes, func(n model.NodeState) bool { return n.Node == name && n.Logged })
-		return hasLog && in.Group.Members.Find(name) == nil
+		// An unattributed log has no row in the table, although a member wrote it.
+		hasOwnLog := slices.ContainsFunc(in.Group.Nodes, func(n model.NodeState) bool {
+			return n.Node == name && n.Logged && !n.IsUnattributed
+		})
+		return hasOwnLog && in.Group.Members.Find(name) == nil
 	}
 	return unless(len(in.Group.Members) == 0 || len(c.Nodes) == 0 ||
 		slices.ContainsFunc(c.Nodes, func(n string) bool { return !isOtherProgram(n) }),

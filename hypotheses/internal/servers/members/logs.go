@@ -111,7 +111,7 @@ func (l *Logs) HasExited(m *history.Member) bool {
 func (l *Logs) IsAbsent(m *history.Member) bool {
 	h, since := l.h, l.AbsentSince(m)
 	switch {
-	case !l.StatusOf(m).IsAbsent(), m.IsWitness, l.isDuplicate(m, ""), h.IsRetired(m, history.Forever), since >= h.ShutdownAt:
+	case !l.StatusOf(m).IsAbsent(), m.IsExtraLog(), l.isDuplicate(m, ""), h.IsRetired(m, history.Forever), since >= h.ShutdownAt:
 		return false
 	case !m.HasLog() && l.isRemovedSince(m, since):
 		return false
@@ -157,7 +157,7 @@ func (l *Logs) OfGroup(group string) (table model.Members) {
 		isLeader := h.Groups[group] != nil && h.Groups[group].Leader == m
 		hasVoteOrLeads := row.Voter || isLeader
 		isOutsider := !m.HasLog() && !hasVoteOrLeads && !l.isLearner(m)
-		if isOutsider || m.IsWitness {
+		if isOutsider || m.IsExtraLog() {
 			continue
 		}
 

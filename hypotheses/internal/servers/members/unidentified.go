@@ -14,7 +14,7 @@ import (
 // are no identities, and nothing else is concluded from them. The statuses must not yet include the timeouts of cut-off members.
 func (l *Logs) pairUnidentified() {
 	h := l.h
-	logs := generic.Filter(h.Members, h.LogsAsServer)
+	logs := generic.Filter(h.Members, func(m *history.Member) bool { return h.LogsAsServer(m) && !m.IsUnattributed })
 	if len(logs) < AssumedVoters { // fewer are more likely the survivors' logs
 		return
 	}

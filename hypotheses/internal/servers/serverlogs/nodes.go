@@ -11,6 +11,7 @@ import (
 
 func (r *groupBuilder) describeNode(m *history.Member, group string) model.NodeState {
 	s := model.NodeState{Node: m.Name, Logged: m.HasLog(), Role: model.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	s.IsUnattributed = m.IsUnattributed
 	s.ZoneSeconds = int64(r.Zones[m.Name] / 1e9)
 	for _, f := range r.FactsBy[m.Index] {
 		if f.Has(model.HasTerm) && (s.Term == nil || uint64(f.Term) > *s.Term) {
@@ -37,6 +38,8 @@ func (r *groupBuilder) describeNode(m *history.Member, group string) model.NodeS
 	switch status := r.conditions.Table.StatusOf(m); {
 	case !m.HasLog():
 		s.Summary = "its log was not provided"
+	case m.IsUnattributed:
+		s.Summary = "not counted as a member: no line shows which node wrote this log"
 	case status == model.MemberDown && r.conditions.Table.LoggedExit(m):
 		s.Summary = "its process crashed"
 	case status == model.MemberStopped:

@@ -66,10 +66,17 @@ type Member struct {
 	Name    string
 
 	IsWitness bool // a client or a host, which provides evidence but has no vote; see witness.go
+
+	// IsUnattributed marks a log that one of the other members wrote; see unattributed.go. Its lines are evidence, but it is no
+	// further member, and its end does not show that a process fell silent.
+	IsUnattributed bool
 }
 
 // HasLog reports whether the member's own log is among the inputs.
 func (m *Member) HasLog() bool { return len(m.Lines) > 0 }
+
+// IsExtraLog reports whether m only provides lines, and must not be counted or listed as a member.
+func (m *Member) IsExtraLog() bool { return m.IsWitness || m.IsUnattributed }
 
 // ChooseName returns the member's display name. It prefers a name to an ID and an ID to an address, and falls back to the
 // name of its log.

@@ -85,10 +85,11 @@ func (h *History) countVoters() {
 		all.voters, all.size, all.hasVoterList = nil, 0, false
 	}
 
+	h.markUnattributedLogs(seen)
 	if all.size == 0 {
 		possibleAliases := h.findPossibleAliases()
 		for _, m := range h.Members {
-			isMember := seen[m] && !m.IsWitness && !possibleAliases[m]
+			isMember := seen[m] && !m.IsExtraLog() && !possibleAliases[m]
 			if isMember && !h.waitsToBeAdded(m) && !slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] }) {
 				all.voters = append(all.voters, m)
 			}
@@ -175,6 +176,7 @@ func (h *History) findPossibleAliases() map[*Member]bool {
 	anonymous, withoutAddress := 0, 0
 	for _, m := range h.Members {
 		switch {
+		case m.IsUnattributed:
 		case !m.HasLog():
 			if !lacksNameAndID(m.Aliases) && !hasAliasOfKind(m.Aliases, AddressAlias) {
 				withoutAddress++

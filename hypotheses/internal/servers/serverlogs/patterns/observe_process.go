@@ -189,6 +189,11 @@ func seeFrozen(c *incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
+	// Its writer may have continued in another file.
+	if m.IsUnattributed {
+		return nil
+	}
+
 	// A dead process is as silent. Only the errors of its peers tell the two apart, and those are at the ends of the lines.
 	if c.Options.HasCutEnds {
 		return nil

@@ -62,6 +62,11 @@ func (c *incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 
 	var out []*Explanation
 	for _, cause := range allCauses() {
+		// The member that wrote an unattributed log may be down under its own name too, and would be counted twice.
+		if m != nil && m.IsUnattributed && cause.Name == causes.NodeDown {
+			continue
+		}
+
 		list := cause.ofMember
 		if m == nil {
 			list = cause.ofGroup
@@ -230,7 +235,7 @@ func (c *incident) MembersOf(x *Explanation) []*history.Member {
 	if !slices.Contains(x.Nodes, nil) {
 		return x.Nodes
 	}
-	return slices.DeleteFunc(slices.Clone(c.Members), func(m *history.Member) bool { return !m.HasLog() })
+	return slices.DeleteFunc(slices.Clone(c.Members), func(m *history.Member) bool { return !m.HasLog() || m.IsUnattributed })
 }
 
 // DescribeCause returns an explanation as a cause of a report.
