@@ -10,6 +10,7 @@ import (
 	"io/fs"
 
 	"github.com/raftdiag/raftdiag/internal/base/ownoutput"
+	"github.com/raftdiag/raftdiag/internal/input/payload"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -87,7 +88,9 @@ type blockReader struct {
 	taken int64 // bytes of the source, unpacked
 	res   *Result
 	skip  bool // discarding the rest of an overlong line
-	own   ownoutput.Filter
+
+	own      ownoutput.Filter
+	payloads payload.LineEraser
 }
 
 // read fills b with the next block and reports whether there was one.
@@ -207,7 +210,7 @@ func (f *blockReader) fill(b *block, src *source) {
 		data = data[:bytes.LastIndexByte(data, '\n')+1]
 	}
 
-	b.data, b.export = data, src.export
+	b.data, b.export = f.payloads.Erase(data), src.export
 	f.eraseOwnLines(b)
 	if b.offset == 0 {
 		src.dayOrder = stamp.FindDayOrder(b.data)
@@ -257,7 +260,8 @@ func readError(src *source, err error) error {
 
 // open opens a source, decompressing it if necessary.
 func (f *blockReader) open(src *source) error {
-	f.carry, f.taken, f.skip, f.own = f.carry[:0], 0, false, ownoutput.Filter{}
+	f.carry, f.taken, f.skip = f.carry[:0], 0, false
+	f.own, f.payloads = ownoutput.Filter{}, payload.LineEraser{}
 	if src.log != nil {
 		file := src.log.Open()
 		f.r, f.file = file, file
