@@ -298,16 +298,16 @@ func expandOne(in, label string, add func(*source)) {
 	}
 
 	hint := "pass files, directories, LABEL=FILE, or - for standard input"
-	isPattern := strings.ContainsAny(in, "*?[") // one without a match names no log
+	mayHideLog := !errors.Is(err, fs.ErrNotExist)
 	switch {
-	case isPattern:
+	case strings.ContainsAny(in, "*?["):
 		err = errors.New("no file matches")
 	case errors.Is(err, fs.ErrNotExist):
 		err = errors.New("no such file or directory")
 	case errors.Is(err, fs.ErrPermission):
 		err, hint = errors.New("permission denied"), "run raftdiag as a user with read access, or copy the file"
 	}
-	add(&source{name: in, label: label, err: fmt.Errorf("read %s: %w (hint: %s)", in, err, hint), isDamaged: !isPattern})
+	add(&source{name: in, label: label, err: fmt.Errorf("read %s: %w (hint: %s)", in, err, hint), isDamaged: mayHideLog})
 }
 
 func fileSource(name, label string, info fs.FileInfo) *source {

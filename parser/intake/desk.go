@@ -132,7 +132,7 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.unread)
 		return f, nil
 	}
-	return d.inspect(ctx, f, in)
+	return d.inspect(ctx, f, streamOrigin{}, in)
 }
 
 // Take inspects an unread stream. It returns nil for plain text, and has then consumed nothing from in.
@@ -143,7 +143,7 @@ func (d *Desk) Take(ctx context.Context, in *bufio.Reader) (*Found, error) {
 			return nil, nil
 		}
 	}
-	return d.inspect(ctx, &Found{}, in)
+	return d.inspect(ctx, &Found{}, streamOrigin{isPipe: true}, in)
 }
 
 // plainStart reports whether a text begins with log lines in chronological order.
@@ -167,8 +167,8 @@ func plainStart(start []byte) bool {
 	return o.rises > o.falls && !detectFormat(start, false).needsConversion()
 }
 
-func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found, error) {
-	plain, err := d.readStream(ctx, f, streamOrigin{}, in)
+func (d *Desk) inspect(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader) (*Found, error) {
+	plain, err := d.readStream(ctx, f, p, in)
 	if plain {
 		return nil, nil
 	}
@@ -183,8 +183,9 @@ func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found,
 type streamOrigin struct {
 	name    string // within the archive
 	written time.Time
-	depth   int // archives around it
-	packed  int // layers of compression around it
+	depth   int  // archives around it
+	packed  int  // layers of compression around it
+	isPipe  bool // it may be endless
 }
 
 // errNotLog marks an archive member that is not a log.
@@ -212,7 +213,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 	case packing != Unpacked:
 		if p.depth == 0 && p.packed == 0 {
 			// The caller decompresses a plain log itself, so this check must not consume the stream.
-			ok, err := d.plainWithin(ctx, in, packing)
+			ok, err := d.plainWithin(ctx, p, in, packing)
 			if ok {
 				return true, err
 			}
@@ -264,7 +265,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 }
 
 // plainWithin reports whether a packed stream unpacks to plain text. It consumes nothing.
-func (d *Desk) plainWithin(ctx context.Context, in *bufio.Reader, packing Packing) (bool, error) {
+func (d *Desk) plainWithin(ctx context.Context, p streamOrigin, in *bufio.Reader, packing Packing) (bool, error) {
 	head, _ := in.Peek(headSize)
 	z, err := Unpack(strings.NewReader(string(head)), packing)
 	if err != nil {
@@ -284,7 +285,7 @@ func (d *Desk) plainWithin(ctx context.Context, in *bufio.Reader, packing Packin
 	if d.detectFormat(inner, errors.Is(err, io.EOF)).needsConversion() {
 		return false, nil
 	}
-	return !d.isNewestFirstAhead(ctx, in, packing, inner, false), nil
+	return !d.isNewestFirstAhead(ctx, p, in, packing, inner, false), nil
 }
 
 // explainTruncation rewords the error of truncated data.

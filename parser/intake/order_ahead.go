@@ -13,13 +13,14 @@ import (
 
 const (
 	maxAhead     = 64 << 20 // bytes of text that are searched for the order; they are held in memory
+	maxPipeAhead = 3 << 20  // likewise of a pipe, whose limits on groups and nodes are not checked meanwhile
 	maxUnstamped = 1 << 20  // bytes without a timestamp that end the search
 	enoughSteps  = 3        // rises or falls; fewer also come from a clock that is set back, or from concatenated logs
 )
 
 // isNewestFirstAhead reports whether the text of in is sorted newest first, although [newestFirst] does not see that in its head.
 // head is unpacked, and whole means that it is the entire text. It consumes nothing from in, but invalidates what was peeked.
-func (d *Desk) isNewestFirstAhead(ctx context.Context, in *bufio.Reader, packing Packing, head []byte, whole bool) bool {
+func (d *Desk) isNewestFirstAhead(ctx context.Context, p streamOrigin, in *bufio.Reader, packing Packing, head []byte, whole bool) bool {
 	text, encoding := decodeHead(head)
 	if !isText(text) {
 		return false
@@ -38,6 +39,11 @@ func (d *Desk) isNewestFirstAhead(ctx context.Context, in *bufio.Reader, packing
 		return start.isNewestFirst()
 	}
 
+	most := int64(maxAhead)
+	if p.isPipe {
+		most = maxPipeAhead
+	}
+
 	var all orderSearch
 	readAhead(in, func(r io.Reader) {
 		z, err := Unpack(contextReader{ctx, r}, packing)
@@ -46,7 +52,7 @@ func (d *Desk) isNewestFirstAhead(ctx context.Context, in *bufio.Reader, packing
 		}
 		defer z.Close()
 
-		r = NewTextReader(io.LimitReader(z, maxAhead))
+		r = NewTextReader(io.LimitReader(z, most))
 		if encoding.hasCREnds {
 			r = crToLFReader{r}
 		}

@@ -148,7 +148,7 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 		return p.depth == 0, errNotLog
 	}
 	if !shape.newest && !shape.isExport() {
-		shape.newest = d.isNewestFirstAhead(ctx, in, Unpacked, head, whole)
+		shape.newest = d.isNewestFirstAhead(ctx, p, in, Unpacked, head, whole)
 	}
 	if p.depth == 0 && p.packed == 0 && !shape.needsConversion() {
 		return true, nil

@@ -55,7 +55,7 @@ func (f *Filter) isOwn(line, rest []byte) bool {
 		f.open, f.isWithinStep = nil, isOfStep && !bytes.HasSuffix(text, []byte(".\n")) && len(text) > 1
 
 		switch {
-		case open.closing != nil && open.closing.Match(text):
+		case open.endsWith(text):
 			return true
 		case isOfStep, open.contains(text):
 			f.open = open
@@ -63,10 +63,15 @@ func (f *Filter) isOwn(line, rest []byte) bool {
 		}
 	}
 
-	if mayOpen(line) {
-		f.open = findExtent(rest)
+	if !mayOpen(line) {
+		return false
 	}
-	return f.open != nil
+
+	found := findExtent(rest)
+	if found != nil && !found.endsWith(plain(line)) {
+		f.open = found
+	}
+	return found != nil
 }
 
 // findExtent returns the kind of output with which text begins, or nil.

@@ -13,6 +13,8 @@ type extent struct {
 	closing  *regexp.Regexp         // matches its last line; nil if it has no such line
 }
 
+func (e *extent) endsWith(line []byte) bool { return e.closing != nil && e.closing.Match(line) }
+
 // headLines reaches the title of the HTML.
 const headLines = 8
 
@@ -32,10 +34,10 @@ var extents = []*extent{
 	{compileHeads(warningPrefix, annotation), func([]byte) bool { return false }, nil},
 	{compileHeads(diffText), matcher(`\n| |[a-z]+  `), nil},
 	{compileHeads(draftTitle), matcher(`[ #\n]|[a-z_]+:(?:\n| \S+\n)`), nil},
-	{compileHeads(jsonReport, jsonCheck, sarif), matcher(`  `), compileHeads(`\}\n?$`)},
+	{compileHeads(jsonReport, jsonCheck, sarif), matcher(`  |\t`), compileHeads(`\}\n?$`)},
 	{compileHeads(detailsRule), isNoRecord, compileHeads(`raftdiag \S+\n?$`)},
 	{compileHeads(markdownTitle, markdownFold), isNoRecord, compileHeads(`</details>`)},
-	{compileHeads(junit), isNoRecord, compileHeads(`</testsuites>`)},
+	{compileHeads(junit), isNoRecord, compileHeads(`.*</testsuites>`)},
 	{compileHeads(html), isNoRecord, compileHeads(`</html>`)},
 	{compileHeads(digestTitle), isOfDigest, compileHeads(`Shown: [\d,]+ of `)},
 }
@@ -46,7 +48,8 @@ const (
 	countedKind = `  +[\d,]+ × \[` // of formats
 
 	step  = `(?:Next step|Procedure \d+(?: \(next step\))?): `
-	label = `(?:Also|Caveat|Commit latency|Meaning|More|Note|Power loss|Raft rule|Repeat|Verdict): `
+	label = `(?:Allowed|Also|Caveat|Commit latency|Data|Earlier|Groups|Guessed|Hint|Known bug|Meaning|More|Note|Pending|Power loss|` +
+		`Program output|Raft rule|Repeat|Rerun|Routine|Stored|Unrecognised error|Untested|Verdict|Versions): `
 
 	detailsRule  = `── .+ ─+(?: verdict [a-z]+ )?──\n\n`
 	markdownFold = `<details><summary>Full report</summary>`
@@ -76,7 +79,7 @@ func mayOpen(line []byte) bool {
 	switch string(line[:4]) {
 	case "DOWN", "IMPA", "RECO", "OK  ", "OK\x1b[", "UNKN", "UNSA", "NOTH", "NO R", "LOGG", "MAPP", "FAIL",
 		"Entr", "The ", "No w", "No l", "Clus", "Grou", "Key ", "Evid", "Even", "Harm", "Last", "  VE",
-		"::er", "::wa", "::no", "DIFF", "NO D", "DIGE", "─\xe2", "<?xm", "<!do", "<det", "sequ", "(?<h":
+		"::er", "::wa", "::no", "DIFF", "NO D", "DIGE", "─\xe2", "<?xm", "<tes", `{"$s`, "<!do", "<det", "sequ", "(?<h":
 		return true
 	case "raft":
 		return bytes.HasPrefix(line, []byte(warningPrefix))
@@ -84,6 +87,8 @@ func mayOpen(line []byte) bool {
 		return bytes.HasPrefix(line, []byte(csvHeader))
 	case `{"di`:
 		return bytes.HasPrefix(line, []byte(`{"displayTimeUnit"`))
+	case `{"li`:
+		return bytes.HasPrefix(line, []byte(`{"lines":`))
 	case `{"sc`:
 		return bytes.HasPrefix(line, []byte(`{"schema":"raftdiag/`))
 	case "Node":

@@ -13,7 +13,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"sync"
 	"syscall"
 	"testing"
 	"time"

@@ -31,11 +31,7 @@ var stacks = map[string]stack{
 		{"dev"},
 	},
 	"hypotheses/internal/": {
-		{"programs/doc.go", "programs/run", "programs/finding"},
-		{"programs/waits", "programs/exchange"},
-		{"programs/paths", "programs/choose"},
-		{"programs/derive"},
-		{"shared"},
+		{"shared", "programs"},
 		{"where"},
 		{"why"},
 		{"audit"},
@@ -94,6 +90,10 @@ var stacks = map[string]stack{
 		{"internal/dev"},
 	},
 	"hypotheses/": {
+		{"internal/programs/doc.go", "internal/programs/run", "internal/programs/finding"},
+		{"internal/programs/waits", "internal/programs/exchange"},
+		{"internal/programs/paths", "internal/programs/choose"},
+		{"internal/programs/derive"},
 		{"answer"},
 		{"remedies"},
 		{"internal/shared/generic", "internal/shared/catalogue", "internal/decision/verify",
