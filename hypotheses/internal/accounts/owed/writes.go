@@ -88,6 +88,10 @@ func (j *Judge) findFailuresDespiteCommits() (first timeline.Proof) {
 	}
 
 	failures := withOutcome(j.listResultsAfter(ten.Lane.Proof(ten.Begin)), model.WriteFailed)
+
+	// A write that fails before its commit says nothing about the entries that do commit. A timeout may end at any step.
+	failures = slices.DeleteFunc(failures, func(p timeline.Proof) bool { return !isTimeout(p) && !p.FollowsOwnCommit() })
+
 	commitAt := func(k int) int {
 		commit, _ := ten.Lane.CommitAt(j.placeAfter(ten.Lane, failures[k]))
 		return int(commit)
