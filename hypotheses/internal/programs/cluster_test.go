@@ -126,7 +126,8 @@ func (c *cluster) replicate(n model.NodeID) bool {
 		return false
 	}
 
-	c.log(1, model.Event{Kind: model.ProgressRow, Set: model.HasPeer | model.HasMatch | model.HasNext, Peer: n, Match: c.last, Next: c.last + 1})
+	const fields = model.HasPeer | model.HasMatch | model.HasNext
+	c.log(1, model.Event{Kind: model.ProgressRow, Set: fields, Peer: n, Match: c.last, Next: c.last + 1})
 	return true
 }
 

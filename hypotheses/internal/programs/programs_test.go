@@ -152,3 +152,15 @@ func TestAllowedRule(t *testing.T) {
 	c := newWorkingCluster().breakAt(exchange.ReplySent, model.MsgApp, 3).write(20, true)
 	expect(t, c.judge(t, causes.NoResponse), model.Fine, "", "")
 }
+
+// Each leader is deposed before an entry is overdue, since nothing that it creates is sent.
+func TestLeadersKeepBeingDeposed(t *testing.T) {
+	c := newCluster().breakAt(exchange.RequestSent, model.MsgHeartbeat, followers...).breakAt(exchange.RequestSent, model.MsgApp, followers...)
+	for range 5 {
+		c.elect()
+		for _, n := range followers {
+			c.call(model.Message{Type: model.MsgHeartbeat, From: 1, To: n, Term: c.term})
+		}
+	}
+	expect(t, c.judge(t), model.Down, causes.NoBroadcast, "broadcast")
+}

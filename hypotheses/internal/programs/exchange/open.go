@@ -62,8 +62,10 @@ func (e *End) expect(step Step, log side, due timeline.Proof, count int) timelin
 // Type returns the type of the message that a step moves.
 func (e *End) Type(step Step) model.MessageType {
 	request := e.Types[0]
-	if sent := e.Lines[RequestSent]; len(sent) > 0 {
-		request = sent[len(sent)-1].Event().Type
+	for _, lines := range e.Lines[:RequestReceived] {
+		if len(lines) > 0 {
+			request = lines[len(lines)-1].Event().Type
+		}
 	}
 
 	if step.IsOfReply() {

@@ -44,7 +44,7 @@ func describeEnd(r run.Run) []finding.Finding {
 	switch {
 	case ten.End < run.End(ten.Lane) && ten.Ended != "stop":
 		claim.Subject, claim.Says = finding.Silence, fmt.Sprintf("Node %s no longer leads, and no line shows another leader.", leader)
-	case ten.RaisedCommit():
+	case run.ShowsCommit(ten):
 		claim.Says = fmt.Sprintf("Leader %s commits entries, and nothing waits.", leader)
 	case ten.IsAccepted() && r.Logs(model.Committed):
 		claim.Says = fmt.Sprintf("Leader %s is followed, and no entry of its term waits.", leader)

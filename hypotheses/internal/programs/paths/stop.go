@@ -68,8 +68,20 @@ func (s stop) peerIDs() (nodes []model.NodeID) {
 }
 
 func (s stop) peers() string   { return s.run.Name(s.peerIDs()...) }
-func (s stop) request() string { return s.run.Spell(s.Type(exchange.RequestSent)) }
-func (s stop) reply() string   { return s.run.Spell(s.Type(exchange.ReplySent)) }
+func (s stop) request() string { return s.spell(exchange.RequestSent, "requests") }
+func (s stop) reply() string   { return s.spell(exchange.ReplySent, "replies") }
+
+// spell returns the type of the message that a step moves, or general if the requests are of several types.
+func (s stop) spell(step exchange.Step, general string) string {
+	for _, end := range s.alike {
+		for _, line := range slices.Concat(end.Lines[exchange.RequestCreated], end.Lines[exchange.RequestSent]) {
+			if (line.Event().Type == model.MsgHeartbeat) != (s.Type(exchange.RequestSent) == model.MsgHeartbeat) {
+				return general
+			}
+		}
+	}
+	return s.run.Spell(s.Type(step))
+}
 
 // verb returns the form that fits the peers.
 func (s stop) verb(ofOne, ofSeveral string) string {

@@ -67,3 +67,9 @@ func Elapsed(from, to timeline.Proof) time.Duration {
 	}
 	return time.Duration(to.Time() - from.Time())
 }
+
+// ShowsCommit reports whether the lines of a leader show its commit index rise.
+func ShowsCommit(ten *timeline.Tenure) bool {
+	_, isLogged := ten.Lane.CommitAt(ten.End)
+	return isLogged && ten.RaisedCommit()
+}

@@ -8,12 +8,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// listDeposed returns the wait of a cluster that keeps electing leaders to which no node replies. It is about the last of them that
-// was deposed, whose requests have had all the time that they will get.
+// listDeposed returns the wait of a cluster that keeps electing leaders to which no node replies. It is about the first of them.
 func listDeposed(r run.Run) []Wait {
 	var unanswered []*timeline.Tenure
 	for _, ten := range slices.Backward(r.Tenures()) {
-		if ten.RaisedCommit() || len(findLastReplies(ten)) > 0 {
+		if run.ShowsCommit(ten) || len(findLastReplies(ten)) > 0 {
 			break
 		}
 		if ten.End < run.End(ten.Lane) && ten.Lane.ShowsIn() {
@@ -24,8 +23,8 @@ func listDeposed(r run.Run) []Wait {
 		return nil
 	}
 
-	last := unanswered[0]
-	w := begin(finding.Entry, Deposed, last.Leader, last.Lane.Proof(last.Begin))
-	w.Until, w.Count = last.End, len(unanswered)
+	first := unanswered[len(unanswered)-1]
+	w := begin(finding.Entry, Deposed, first.Leader, first.Lane.Proof(first.Begin))
+	w.Until, w.Count = first.End, len(unanswered)
 	return []Wait{*w}
 }

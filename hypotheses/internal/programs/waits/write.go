@@ -10,8 +10,9 @@ import (
 
 // listWrites returns the periods in which writes arrived on a leader, and none succeeded. Other nodes may refuse theirs.
 func listWrites(r run.Run) (waits []Wait) {
+	logsResults := logsSuccess(r)
 	for _, ten := range r.Tenures() {
-		c := &clients{run: r, leader: ten.Leader, logsResults: logsSuccess(r)}
+		c := &clients{run: r, tenure: ten, logsResults: logsResults}
 		fold(ten.Lane, ten.Begin, ten.End, c.step)
 
 		waits = append(waits, c.closed...)
@@ -26,19 +27,24 @@ func listWrites(r run.Run) (waits []Wait) {
 // clients is the state of the writes on one leader.
 type clients struct {
 	run         run.Run
-	leader      model.NodeID
+	tenure      *timeline.Tenure
 	logsResults bool // otherwise a commit stands for a success
 
+	commit   model.Index
 	open     *Wait // since the first write after the last success
 	failures int   // within it
 	closed   []Wait
 }
 
 func (c *clients) step(line timeline.Proof, e *model.Event) {
+	commit, _ := line.Lane.CommitAt(line.I + 1)
+	hasCommitted := commit > c.commit
+	c.commit = commit
+
 	switch {
 	case e.Kind == model.Proposing:
 		if c.open == nil {
-			c.open = begin(finding.Write, Unanswered, c.leader, line)
+			c.open = begin(finding.Write, Unanswered, c.tenure.Leader, line)
 		}
 		c.open.Count++
 
@@ -48,7 +54,7 @@ func (c *clients) step(line timeline.Proof, e *model.Event) {
 		c.open.Stage = Failed
 		c.failures++
 
-	case e.Kind == model.Replied, e.Kind == model.Committed && !c.logsResults:
+	case e.Kind == model.Replied, hasCommitted && !c.logsResults:
 		if c.failures >= c.run.Patience.Rounds && c.isOverdue(line.I) {
 			c.closed = append(c.closed, c.open.closedAt(line))
 		}
@@ -62,7 +68,7 @@ func (c *clients) isOverdue(until int) bool {
 		return false
 	}
 
-	wouldShowSuccess := c.logsResults || c.run.Logs(model.Committed)
+	wouldShowSuccess := c.logsResults || c.run.Logs(model.Committed) || run.ShowsCommit(c.tenure)
 	return (wouldShowSuccess || c.failures > 0) && c.run.IsOverdue(c.open.From, until)
 }
 
