@@ -51,7 +51,8 @@ func extend(spans []Span, line int64) []Span {
 func (f *Filter) isOwn(line, rest []byte) bool {
 	if open := f.open; open != nil {
 		text := plain(withoutStamp(line))
-		isOfStep := open == screenExtent && (isStep(text) || f.isWithinStep && isNoRecord(text))
+		continuesStep := f.isWithinStep && isNoRecord(text)
+		isOfStep := open == screenExtent && (isStep(text) || continuesStep)
 		f.open, f.isWithinStep = nil, isOfStep && !bytes.HasSuffix(text, []byte(".\n")) && len(text) > 1
 
 		switch {

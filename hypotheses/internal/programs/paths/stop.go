@@ -68,15 +68,15 @@ func (s stop) peerIDs() (nodes []model.NodeID) {
 }
 
 func (s stop) peers() string   { return s.run.Name(s.peerIDs()...) }
-func (s stop) request() string { return s.spell(exchange.RequestSent, "requests") }
-func (s stop) reply() string   { return s.spell(exchange.ReplySent, "replies") }
+func (s stop) request() string { return s.spell(exchange.RequestSent, model.MsgApp, model.MsgHeartbeat) }
+func (s stop) reply() string   { return s.spell(exchange.ReplySent, model.MsgAppResp, model.MsgHeartbeatResp) }
 
-// spell returns the type of the message that a step moves, or general if the requests are of several types.
-func (s stop) spell(step exchange.Step, general string) string {
+// spell returns the type of the message that a step moves, or both given ones if heartbeats and appends are followed together.
+func (s stop) spell(step exchange.Step, ofAppend, ofHeartbeat model.MessageType) string {
 	for _, end := range s.alike {
 		for _, line := range slices.Concat(end.Lines[exchange.RequestCreated], end.Lines[exchange.RequestSent]) {
 			if (line.Event().Type == model.MsgHeartbeat) != (s.Type(exchange.RequestSent) == model.MsgHeartbeat) {
-				return general
+				return s.run.Spell(ofAppend) + " or " + s.run.Spell(ofHeartbeat)
 			}
 		}
 	}
