@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )

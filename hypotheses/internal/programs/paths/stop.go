@@ -67,9 +67,13 @@ func (s stop) peerIDs() (nodes []model.NodeID) {
 	return nodes
 }
 
-func (s stop) peers() string   { return s.run.Name(s.peerIDs()...) }
-func (s stop) request() string { return s.spell(exchange.RequestSent, model.MsgApp, model.MsgHeartbeat) }
-func (s stop) reply() string   { return s.spell(exchange.ReplySent, model.MsgAppResp, model.MsgHeartbeatResp) }
+func (s stop) peers() string { return s.run.Name(s.peerIDs()...) }
+func (s stop) request() string {
+	return s.spell(exchange.RequestSent, model.MsgApp, model.MsgHeartbeat)
+}
+func (s stop) reply() string {
+	return s.spell(exchange.ReplySent, model.MsgAppResp, model.MsgHeartbeatResp)
+}
 
 // spell returns the type of the message that a step moves, or both given ones if heartbeats and appends are followed together.
 func (s stop) spell(step exchange.Step, ofAppend, ofHeartbeat model.MessageType) string {
